@@ -1,10 +1,10 @@
 import type { ExplainResponse } from './explain.ts';
 import type { ReceiverDelivery, TimelineEvent, TimelineMute } from './timeline.ts';
 
-/** Removes the source alerts from each inhibition in the timeline and the flushes if `inhibition` lists them all, so that they appear once. */
+/** Removes the source alerts from each inhibition in the timeline, the forecast and the flushes if `inhibition` lists them all, so that they appear once. */
 export function withoutListedSources(response: ExplainResponse): ExplainResponse {
-  const { inhibition, timeline } = response;
-  if (inhibition === undefined || timeline === undefined) return response;
+  const { inhibition, timeline, forecast } = response;
+  if (inhibition === undefined) return response;
   const listed = new Set(
     inhibition.rules.flatMap(({ sources }) => sources.map(({ fingerprint }) => fingerprint)),
   );
@@ -24,10 +24,13 @@ export function withoutListedSources(response: ExplainResponse): ExplainResponse
       ...route,
       flushes: route.flushes.map((flush) => ({ ...flush, muted: flush.muted.map(shortenMute) })),
     })),
-    timeline: {
-      ...timeline,
-      receivers: timeline.receivers.map(shortenDelivery),
-      events: timeline.events.map(shorten),
-    },
+    ...(forecast && { forecast: forecast.map(shortenDelivery) }),
+    ...(timeline && {
+      timeline: {
+        ...timeline,
+        receivers: timeline.receivers.map(shortenDelivery),
+        events: timeline.events.map(shorten),
+      },
+    }),
   };
 }

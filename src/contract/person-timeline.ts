@@ -1,5 +1,5 @@
 // Free of zod, so that the web UI can import it.
-import type { Timeline, TimelineEvent } from './timeline.ts';
+import type { ReceiverDelivery, Timeline, TimelineEvent } from './timeline.ts';
 
 /** Omits the notifications of other recipients. The alert's own events, such as acknowledgements, remain. */
 export function personTimeline(timeline: Timeline, person: string | undefined): Timeline {
@@ -10,11 +10,18 @@ export function personTimeline(timeline: Timeline, person: string | undefined): 
     [event.person, event.member, event.previousMember].includes(person);
   return {
     ...timeline,
-    receivers: receivers
-      .flatMap((each) => each.people ?? each)
-      .filter(({ integrations }) => integrations.some((each) => each.person === person)),
+    receivers: personDeliveries(receivers, person),
     events: events.filter(isWanted),
     ...(skipped && { skipped: skipped.filter(isWanted) }),
     ...(handovers && { handovers: handovers.filter(isWanted) }),
   };
+}
+
+export function personDeliveries(
+  receivers: readonly ReceiverDelivery[],
+  person: string,
+): readonly ReceiverDelivery[] {
+  return receivers
+    .flatMap((each) => each.people ?? each)
+    .filter(({ integrations }) => integrations.some((each) => each.person === person));
 }

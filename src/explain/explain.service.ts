@@ -61,17 +61,20 @@ export class ExplainService {
     };
     const current = await this.slices.run(explain(labels, source));
     const hold = await this.slices.run(holdField(labels, source, this.completeness));
-    const [flushes, timeline] = await Promise.all([
+    const [flushes, timeline, muted] = await Promise.all([
       this.#withFlushes(current),
       this.timelines.timeline(labels),
+      Promise.all(current.muted.map(this.history.muterNamer())),
     ]);
-    const explained = { ...current, ...hold, ...flushes, ...(timeline && { timeline }) };
+    const explained = { ...current, ...hold, ...flushes, muted, ...(timeline && { timeline }) };
     const inhibition = await inhibitionField(labels, explained, {
       inhibitor: source.groups.routes.inhibitor,
       labelsOf: (fingerprints) => this.#knownLabels(fingerprints),
     });
     const response = { ...explained, ...inhibition };
-    return response.fires ? response : { ...response, ...(await this.#candidates(labels)) };
+    if (response.fires) return response;
+    const forecast = await this.timelines.forecast(labels, source.groups);
+    return { ...response, forecast, ...(await this.#candidates(labels)) };
   }
 
   heldAlerts(): Promise<Pick<StatusResponse, 'heldAlerts'>> {

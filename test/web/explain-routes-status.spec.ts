@@ -81,12 +81,13 @@ describe('the Explain page', () => {
   it('resolves a partial label set to its only matching alert, unless an exact match is requested', async () => {
     const page = await open(`#/explain?labels=${encodeURIComponent('{alertname="DiskFull"}')}`);
     await page.locator('.verdict', { hasText: 'Silenced' }).waitFor();
+    await page.getByText('Showing the only firing alert with these labels').waitFor();
     const otherLabels = await page.locator('.explain-head').innerText();
     expect(otherLabels).toContain('db-1');
     expect(otherLabels).not.toContain('DiskFull');
     await page.getByRole('link', { name: 'Explain an alert with these labels only' }).click();
     await page.locator('.explained', { hasText: 'team' }).waitFor();
-    expect(await page.locator('.verdict').innerText()).toMatch(/not firing/i);
+    await page.getByText('not firing', { exact: true }).waitFor();
     await page.close();
   });
 
@@ -126,7 +127,7 @@ describe('the routes page', () => {
     expect(await page.locator('.node-timings').allInnerTexts()).toEqual([
       expect.stringMatching(/^by alertname, cluster\s+wait 1s · interval 5s · repeat 1h$/),
       'repeat 2h',
-      expect.stringMatching(/^\s*always$/),
+      expect.stringMatching(/^\s*Muted during always$/),
     ]);
     await page.close();
   });
@@ -137,6 +138,40 @@ describe('the routes page', () => {
     await page.getByRole('combobox').press('Enter');
     await page.locator('.node-taken', { hasText: 'database' }).waitFor();
     await page.getByText('Routed to').waitFor();
+    await page.close();
+  });
+
+  it('explains the entered labels, and not a firing alert that has more', async () => {
+    const page = await open('#/routes?labels=alertname%3DClusterDown');
+    await page.getByText('team would be notified').waitFor();
+    await page.locator('.try-labels').getByRole('link', { name: 'Explain' }).click();
+    await page.locator('.explained h3', { hasText: 'team' }).waitFor();
+    await page.close();
+  });
+});
+
+describe.each(['explain', 'routes'])('a label set under #/%s', (path) => {
+  it('has the verdict of the server although it is not firing', async () => {
+    const page = await open(`#/${path}`);
+    for (const [labels, verdict] of [
+      ['alertname=New', 'team would be notified'],
+      ['alertname=DiskFull, a=b', 'team would not be notified: silenced by ada: storage is being'],
+      ['severity=warning, cluster=asia, a=b', 'team would not be notified: inhibited'],
+      ['team=night, a=b', 'team would not be notified: muted during always'],
+    ] as const) {
+      await page.goto(world.at(`#/${path}?labels=${encodeURIComponent(labels)}`));
+      await page.locator('.in-short', { hasText: verdict }).waitFor();
+    }
+    await page.close();
+  });
+
+  it.each(['severity!=critical', 'severity=~"critical"', 'a=c'])('rejects %s', async (text) => {
+    const page = await open(`#/${path}?labels=a%3Db`);
+    await page.locator('.in-short').waitFor();
+    await page.getByRole('combobox').fill(text);
+    await page.getByRole('combobox').press('Enter');
+    await page.getByRole('alert').getByText('Use name="value" here').waitFor();
+    expect(await page.locator('.in-short').count()).toBe(0);
     await page.close();
   });
 });

@@ -1,6 +1,6 @@
 import type { ExplainRequest, ExplainResponse } from '../../contract/explain.ts';
 import { withoutListedSources } from '../../contract/listed-sources.ts';
-import { personTimeline } from '../../contract/person-timeline.ts';
+import { personDeliveries, personTimeline } from '../../contract/person-timeline.ts';
 import { onCallNames } from '../../contract/recipient-names.ts';
 import { messageOf } from '../../base/errors.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
@@ -101,9 +101,10 @@ export const explain = defineCommand({
 
 /** A pending escalation is listed with the route that it starts from. */
 function forPerson(response: ExplainResponse, person: string): ExplainResponse {
-  const { timeline, routes } = response;
+  const { timeline, forecast, routes } = response;
   return {
     ...response,
+    ...(forecast && { forecast: personDeliveries(forecast, person) }),
     ...(timeline && { timeline: personTimeline(timeline, person) }),
     routes: routes.filter((route) =>
       [route, ...(route.group?.followUps ?? [])].some((each) => each.person === person),

@@ -81,6 +81,13 @@ export function formatDelivery(delivery: ReceiverDelivery): string {
   return printable([formatState(delivery), ...notes].join('; '));
 }
 
+/** Like `formatDelivery`, for an alert that is not firing. */
+export function formatForecast({ state, muted }: ReceiverDelivery): string {
+  if (state === 'pending') return 'would be notified';
+  const reason = muted === undefined ? 'the receiver has no integrations' : formatMute(muted);
+  return printable(`would not be notified: ${reason}`);
+}
+
 function formatState(delivery: ReceiverDelivery): string {
   const { notifiedAt, error = '', muted, dueAt, integrations } = delivery;
   const cause = delivery.skipCause ?? delivery.canceledBy ?? delivery.cause;

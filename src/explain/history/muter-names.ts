@@ -5,6 +5,7 @@ import type { ClusterHistory } from '../../history/cluster/cluster-history.ts';
 import { alertTitle } from '../../labels/alert-subject.ts';
 import type { Silences } from '../../muting/silences/silences.ts';
 import type { FlushMute, FlushView } from '../../contract/history.ts';
+import type { ReceiverDelivery } from '../../contract/timeline.ts';
 import type { PastAlerts } from './past-alerts.ts';
 
 /** Per response, because each lookup may query the history. */
@@ -50,6 +51,24 @@ export function muterNamer(sources: MuterSources): MuterNamer {
       names: found.map(({ name }) => name),
       ...(mute.by === 'inhibition' && { titles: found.map(({ title = '' }) => title) }),
     };
+  };
+}
+
+export async function withNames<T extends { readonly muted?: Mute | undefined }>(
+  each: T,
+  named: MuterNamer,
+): Promise<T> {
+  return each.muted === undefined ? each : { ...each, muted: await named(each.muted) };
+}
+
+export async function deliveryWithNames(
+  delivery: ReceiverDelivery,
+  named: MuterNamer,
+): Promise<ReceiverDelivery> {
+  const people = delivery.people?.map((each) => withNames(each, named));
+  return {
+    ...(await withNames(delivery, named)),
+    ...(people && { people: await Promise.all(people) }),
   };
 }
 

@@ -1,22 +1,16 @@
-import { useMemo } from 'react';
 import type { ReactElement } from 'react';
 import type { ExplainResponse } from '../../contract/explain.ts';
 import { withoutListedSources } from '../../contract/listed-sources.ts';
-import { recipientKey } from '../../contract/recipient-names.ts';
 import { AcknowledgedNow } from '../acknowledgements/acknowledge-button.tsx';
 import { explainHref } from '../alerts/alerts-url.ts';
-import { goTo, type HashRoute } from '../base/hash-route.ts';
-import { parseMatchers, type Matcher } from '../base/matchers.ts';
+import type { HashRoute } from '../base/hash-route.ts';
 import { usePageTitle } from '../base/page-title.ts';
-import { isPlainText } from '../base/search-text.ts';
-import { ALL_ALERTS } from '../queries/alerts.ts';
 import { useExplain, useRoutes } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { labelsOf, RouteTree } from '../routes/route-tree.tsx';
+import { RouteTree } from '../routes/route-tree.tsx';
 import { TimelineView } from '../timeline/timeline-view.tsx';
 import { EndBadge } from '../ui/expiry.tsx';
 import { LabelChip } from '../ui/labels.tsx';
-import { MatcherInput } from '../ui/matcher-input.tsx';
 import { Empty, Loading } from '../ui/states.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
 import { Candidates } from './candidates.tsx';
@@ -24,39 +18,23 @@ import { ExplainedRouteView } from './explained-route.tsx';
 import { OnHold } from './hold.tsx';
 import { Inhibition } from './inhibition.tsx';
 import { ExplainSummary } from './explain-summary.tsx';
+import { enteredLabels, LabelsForm } from './labels-form.tsx';
 import { MutedNow, Steps } from './steps.tsx';
 import '../routes/routes.css';
-import './explain.css';
 
 /** Explains whether, when and why an alert or label set causes notifications. */
 export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElement {
   const t = useT();
-  const text = route.params.get('labels') ?? '';
   const fingerprint = route.params.get('fingerprint') ?? '';
-  const matchers = useMemo(() => read(text), [text]);
-  const labels = labelsOf(matchers);
-  const request =
-    fingerprint !== '' ? { fingerprint } : matchers.length === 0 ? undefined : { labels };
+  const labels = enteredLabels(route);
+  const request = fingerprint === '' ? labels && { labels } : { fingerprint };
   const explained = useExplain(request);
-  const name = (explained.data?.labels ?? labels)['alertname'];
+  const name = (explained.data?.labels ?? labels)?.['alertname'];
   usePageTitle(name === undefined ? undefined : `${t('nav.explain')}: ${name}`);
-  const onlyEqual = matchers.some(({ operator }) => operator !== '=');
   return (
     <div className="page">
       <h1>{t('explain.title')}</h1>
-      <div className="card try-labels">
-        <span className="field-label">{t('explain.ask')}</span>
-        <MatcherInput
-          label={t('routes.tryLabel')}
-          matchers={matchers}
-          defaultLabel="alertname"
-          selection={ALL_ALERTS}
-          onChange={(changed) =>
-            goTo(explainHref(Object.fromEntries(changed.map(({ name, value }) => [name, value]))))
-          }
-          problem={onlyEqual ? t('routes.onlyEqual') : explained.error?.message}
-        />
-      </div>
+      <LabelsForm title={t('explain.ask')} route={route} error={explained.error} />
       {request === undefined ? (
         <Empty icon="question" title={t('explain.empty')}>
           <span className="soft state-text">{t('explain.emptyText')}</span>
@@ -66,7 +44,7 @@ export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElem
       ) : (
         <ExplainResult
           response={explained.data}
-          entered={labels}
+          entered={labels ?? {}}
           isExact={route.params.get('exact') === 'true'}
         />
       )}
@@ -98,6 +76,12 @@ function ExplainResult({
     return <Explained response={response} entered={entered} />;
   return (
     <>
+      <p>
+        {only !== undefined && <strong>{t('explain.substituted')} </strong>}
+        <a className="text-link" href={`${explainHref(response.labels)}&exact=true`}>
+          {t('explain.exact')}
+        </a>
+      </p>
       {only === undefined ? (
         <Candidates alerts={candidates?.page ?? past ?? []} total={candidates?.alerts} />
       ) : candidate.data?.fingerprint === only.fingerprint ? (
@@ -105,9 +89,6 @@ function ExplainResult({
       ) : (
         <Loading />
       )}
-      <p>
-        <a href={`${explainHref(response.labels)}&exact=true`}>{t('explain.exact')}</a>
-      </p>
     </>
   );
 }
@@ -127,7 +108,7 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
         departed={timeline?.departedPeers}
       />
       <section className="card">
-        <ExplainSummary response={response} />
+        <ExplainSummary {...response} />
         {response.hold !== undefined && <OnHold hold={response.hold} />}
         {response.inhibition !== undefined && <Inhibition of={response.inhibition} />}
         <MutedNow response={response} />
@@ -152,11 +133,7 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
       {timeline !== undefined && <TimelineView of={timeline} />}
       <h2>{t('explain.outcome', { n: response.routes.length })}</h2>
       {response.routes.map((one) => (
-        <ExplainedRouteView
-          key={one.routeId}
-          route={one}
-          delivery={timeline?.receivers.find((each) => recipientKey(each) === recipientKey(one))}
-        />
+        <ExplainedRouteView key={one.routeId} route={one} response={response} />
       ))}
       <h2>{t('explain.path')}</h2>
       <div className="explain-path">
@@ -165,10 +142,4 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
       </div>
     </>
   );
-}
-
-function read(text: string): readonly Matcher[] {
-  const parsed = parseMatchers(text);
-  if (parsed.kind === 'ok') return parsed.matchers;
-  return isPlainText(text) ? [{ name: 'alertname', operator: '=', value: text.trim() }] : [];
 }

@@ -1,45 +1,21 @@
 import type { ReactElement } from 'react';
-import type { ExplainResponse, ExplainedRoute } from '../../contract/explain.ts';
-import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
-import { visibleText } from '../base/safe-link.ts';
-import { useT } from '../i18n/i18n.tsx';
+import type { ExplainResponse } from '../../contract/explain.ts';
+import { recipientKey } from '../../contract/recipient-names.ts';
 import { Delivery } from '../timeline/delivery.tsx';
-import { MutedBy } from '../timeline/muted-by.tsx';
-import { Icon } from '../ui/icons.tsx';
+import './explain.css';
 
-/** One sentence per receiver. Labels that never fired have no timeline, only routes. */
-export function ExplainSummary({ response }: { readonly response: ExplainResponse }): ReactElement {
-  const { timeline, routes } = response;
+/** One sentence per receiver, from the timeline or else from the forecast. */
+export function ExplainSummary({
+  timeline,
+  forecast = [],
+}: Pick<ExplainResponse, 'timeline' | 'forecast'>): ReactElement {
   return (
     <ul className="in-short">
-      {timeline === undefined
-        ? routes.map((route) => (
-            <li key={route.routeId}>
-              <WouldNotify route={route} />
-            </li>
-          ))
-        : timeline.receivers.map((delivery) => (
-            <li key={recipientKey(delivery)}>
-              <Delivery of={delivery} isFiring={timeline.firing} />
-            </li>
-          ))}
+      {(timeline?.receivers ?? forecast).map((delivery) => (
+        <li key={recipientKey(delivery)}>
+          <Delivery of={delivery} isFiring={timeline?.firing ?? false} isForecast={!timeline} />
+        </li>
+      ))}
     </ul>
-  );
-}
-
-function WouldNotify({ route }: { readonly route: ExplainedRoute }): ReactElement {
-  const t = useT();
-  return (
-    <>
-      <span className="soft">
-        <Icon name="question" />
-      </span>{' '}
-      <strong>{visibleText(recipientName(route))}</strong> {t('delivery.would')}{' '}
-      {route.muted && (
-        <>
-          (<MutedBy of={route.muted} />)
-        </>
-      )}
-    </>
   );
 }

@@ -1,45 +1,42 @@
 import type { ReactElement } from 'react';
-import type { ExplainedRoute } from '../../contract/explain.ts';
-import type { ReceiverDelivery } from '../../contract/timeline.ts';
-import { recipientName } from '../../contract/recipient-names.ts';
+import type { ExplainedRoute, ExplainResponse } from '../../contract/explain.ts';
+import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
 import { FollowUps } from '../alerts/follow-up.tsx';
 import { GroupStatusView } from '../alerts/group-status.tsx';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { deliveryStyle } from '../timeline/delivery.tsx';
+import { MutedBy } from '../timeline/muted-by.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LabelChip } from '../ui/labels.tsx';
 import { Flushes } from './flushes.tsx';
-import { MuteIds } from './steps.tsx';
+
+interface RouteProps {
+  readonly route: ExplainedRoute;
+  readonly response: ExplainResponse;
+}
 
 /** A matching route: its delivery state, grouping and next flush. */
-export function ExplainedRouteView({
-  route,
-  delivery,
-}: {
-  readonly route: ExplainedRoute;
-  /** Undefined if the labels never fired. */
-  readonly delivery: ReceiverDelivery | undefined;
-}): ReactElement {
+export function ExplainedRouteView({ route, response }: RouteProps): ReactElement {
   const t = useT();
-  const { state = 'not firing', muted } = delivery ?? {};
-  const [tone, icon] =
-    delivery === undefined ? (['soft', 'question'] as const) : deliveryStyle(delivery);
+  const { timeline, forecast } = response;
+  const delivery = (timeline?.receivers ?? forecast)?.find(
+    (each) => recipientKey(each) === recipientKey(route),
+  );
+  const { state = 'unknown', muted } = delivery ?? {};
+  const [tone, icon] = deliveryStyle(delivery ?? { state });
+  const isDue = timeline === undefined && state === 'pending';
   return (
     <article className="card explained">
       <div className="explained-head">
-        <span className={`verdict verdict-${tone}`}>
+        <span className={`badge verdict badge-${tone === 'bad' ? 'critical' : tone}`}>
           <Icon name={icon} size={16} />
-          {t(`deliveryState.${state === 'muted' && muted ? muted.by : state}`)}
+          {t(`deliveryState.${state === 'muted' && muted ? muted.by : isDue ? 'would' : state}`)}
         </span>
         <h3>{visibleText(recipientName(route))}</h3>
       </div>
-      {route.muted !== undefined && (
-        <p>
-          {t(`mute.${route.muted.by}`)} <MuteIds mute={route.muted} />
-        </p>
-      )}
+      {route.muted && <MutedBy of={route.muted} isStandalone />}
       <Grouping route={route} />
       {route.group !== undefined && (
         <div className="group-status">
@@ -48,7 +45,7 @@ export function ExplainedRouteView({
         </div>
       )}
       {route.group === undefined && <p className="soft">{t('explain.noGroup')}</p>}
-      {delivery === undefined && route.flushes.length > 0 && (
+      {timeline === undefined && route.flushes.length > 0 && (
         <Flushes of={route.flushes} title={t('explain.flushes')} />
       )}
     </article>

@@ -4,11 +4,11 @@ import { integrationName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReasonText } from '../timeline/escalation-text.ts';
+import { MutedBy } from '../timeline/muted-by.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
 import { useFiringCounts } from '../ui/group-texts.ts';
 import { outcomeText } from '../ui/outcome-text.ts';
 import { Time } from '../ui/time.tsx';
-import { MuteIds } from './steps.tsx';
 
 /** A table of flushes, newest first. */
 export function Flushes({
@@ -62,7 +62,7 @@ function Outcomes({ of }: { readonly of: FlushView }): ReactElement {
     <>
       {of.muted.map((mute) => (
         <div key={mute.by}>
-          {t(`mute.${mute.by}`)} <MuteIds mute={{ ...mute, count: mute.ids.length }} />{' '}
+          <MutedBy of={mute} isStandalone />{' '}
           <span className="soft">({t('alerts.inGroup', { n: mute.alerts })})</span>
         </div>
       ))}

@@ -1,8 +1,9 @@
 import type { ReactElement } from 'react';
 import type { ExplainResponse, RouteStep } from '../../contract/explain.ts';
-import type { MuteView } from '../../contract/common.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { StepMark } from '../routes/route-tree.tsx';
+import { MutedBy } from '../timeline/muted-by.tsx';
 import { Icon } from '../ui/icons.tsx';
 
 /** With more non-matching routes than this, they are collapsed. */
@@ -30,7 +31,8 @@ function StepList({ of }: { readonly of: readonly RouteStep[] }): ReactElement {
       {of.map((step) => (
         <li
           key={step.routeId}
-          className={`step step-${step.result.replace(' ', '-')} depth-${Math.min(step.depth, 6)}`}
+          className="step"
+          style={{ marginLeft: 14 * Math.min(step.depth, 6) }}
         >
           <Step step={step} />
         </li>
@@ -41,12 +43,9 @@ function StepList({ of }: { readonly of: readonly RouteStep[] }): ReactElement {
 
 function Step({ step }: { readonly step: RouteStep }): ReactElement {
   const t = useT();
-  const icon = step.result === 'refused' ? 'close' : step.result === 'taken' ? 'check' : 'down';
   return (
     <>
-      <span className={`mark mark-${step.result.replace(' ', '-')}`}>
-        <Icon name={icon} size={13} />
-      </span>
+      <StepMark step={step} />
       <div>
         <div>
           <strong>{step.depth === 0 ? t('step.root') : visibleText(step.receiver)}</strong>{' '}
@@ -90,37 +89,9 @@ export function MutedNow({ response }: { readonly response: ExplainResponse }): 
       {mutes.map((mute) => (
         <p key={mute.by} className="muted-now">
           <Icon name={mute.by === 'silence' ? 'bell-off' : 'shield'} size={14} />
-          {t(`mute.${mute.by}`)} <MuteIds mute={mute} />
+          <MutedBy of={mute} isStandalone maxNames={Infinity} />
         </p>
       ))}
-    </>
-  );
-}
-
-/** The IDs of what mutes an alert; silences and inhibiting alerts are links. */
-export function MuteIds({ mute }: { readonly mute: MuteView }): ReactElement {
-  const hrefOf = (id: string): string | undefined => {
-    if (mute.by === 'silence') return `#/silences/${encodeURIComponent(id)}`;
-    return mute.by === 'inhibition' ? `#/explain?fingerprint=${encodeURIComponent(id)}` : undefined;
-  };
-  return (
-    <>
-      {mute.ids.map((id, index) => {
-        const href = hrefOf(id);
-        return (
-          <span key={id}>
-            {index > 0 && ', '}
-            {href === undefined ? (
-              <code>{visibleText(id)}</code>
-            ) : (
-              <a href={href} className="mono">
-                {visibleText(id)}
-              </a>
-            )}
-          </span>
-        );
-      })}
-      {mute.count > mute.ids.length && ` +${mute.count - mute.ids.length}`}
     </>
   );
 }

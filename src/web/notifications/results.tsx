@@ -8,7 +8,7 @@ import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
 import { outcomeText } from '../ui/outcome-text.ts';
 import { warningText } from '../ui/warning-text.ts';
-import { MutedBy } from './muted-by.tsx';
+import { MutedBy } from '../timeline/muted-by.tsx';
 
 /** The receiver and results of a notification, failures first. */
 export function Results({ of }: { readonly of: FlushView }): ReactElement {
@@ -38,7 +38,7 @@ export function Results({ of }: { readonly of: FlushView }): ReactElement {
           icon={mute.by === 'inhibition' ? 'shield' : 'bell-off'}
         >
           {mute.alerts < all && `${t('notifications.some', { n: mute.alerts, of: all })} `}
-          <MutedBy of={mute} />
+          <MutedBy of={mute} isStandalone maxNames={1} />
         </Line>
       ))}
       {ofKind(false).map((one) => (

@@ -1,24 +1,18 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
-import type { ExplainResponse, MatcherStep, RouteStep } from '../../contract/explain.ts';
+import type { ExplainResponse, RouteStep } from '../../contract/explain.ts';
 import type { RouteView } from '../../contract/routes.ts';
 import { alertsOfReceiverHref } from '../alerts/alerts-url.ts';
-import type { Matcher } from '../base/matchers.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { MuteBadge } from '../alerts/state-badge.tsx';
 import { useTimings } from '../ui/group-texts.ts';
 import { Icon } from '../ui/icons.tsx';
 
-/** The label set given by the equality matchers; other matchers are ignored. */
-export function labelsOf(matchers: readonly Matcher[]): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    matchers.filter(({ operator }) => operator === '=').map(({ name, value }) => [name, value]),
-  );
-}
-
 /** With more non-matching routes than this, they are collapsed. */
 const COLLAPSE_THRESHOLD = 6;
+
+const STEP_ICONS = { refused: 'close', taken: 'check', 'passed on': 'down' } as const;
 
 /**
  * The routing tree. With `explained`, it highlights the matching path and may collapse the other
@@ -31,16 +25,13 @@ export function RouteTree({
   readonly root: RouteView;
   readonly explained: ExplainResponse | undefined;
 }): ReactElement {
-  const steps =
-    explained === undefined
-      ? undefined
-      : new Map(explained.steps.map((step) => [step.routeId, step]));
+  const steps = explained && new Map(explained.steps.map((step) => [step.routeId, step]));
   const t = useT();
   const [all, setAll] = useState(false);
   const others = steps === undefined ? 0 : countOthers(root, steps);
   const isFolded = others > COLLAPSE_THRESHOLD && !all;
   return (
-    <>
+    <div>
       {others > COLLAPSE_THRESHOLD && (
         <button type="button" className="button button-small" onClick={() => setAll(!all)}>
           {t(all ? 'routes.onlyMatching' : 'routes.others', { n: others })}
@@ -51,7 +42,7 @@ export function RouteTree({
           <RouteNode route={root} steps={steps} isFolded={isFolded} />
         </ul>
       </div>
-    </>
+    </div>
   );
 }
 
@@ -67,7 +58,7 @@ function countOthers(route: RouteView, steps: ReadonlyMap<string, RouteStep>): n
 
 interface NodeProps {
   readonly route: RouteView;
-  readonly parent?: RouteView;
+  readonly parent?: RouteView | undefined;
   /** Undefined if no label set is being tested. */
   readonly steps: ReadonlyMap<string, RouteStep> | undefined;
   /** Omits the child routes that do not match. */
@@ -82,7 +73,7 @@ function RouteNode({ route, parent, steps, isFolded }: NodeProps): ReactElement 
   return (
     <li className="tree-item">
       <div className={`node${styleClass}`}>
-        <NodeHead route={route} step={step} tried={steps !== undefined} />
+        <NodeHead route={route} steps={steps} />
         <NodeSettings route={route} parent={parent} />
       </div>
       {children.length > 0 && (
@@ -102,23 +93,18 @@ function RouteNode({ route, parent, steps, isFolded }: NodeProps): ReactElement 
   );
 }
 
-function NodeHead({
-  route,
-  step,
-  tried,
-}: {
-  readonly route: RouteView;
-  readonly step: RouteStep | undefined;
-  readonly tried: boolean;
-}): ReactElement {
+function NodeHead({ route, steps }: Pick<NodeProps, 'route' | 'steps'>): ReactElement {
   const t = useT();
+  const step = steps?.get(route.id);
+  const matcherClasses =
+    step?.matchers.map((each) => (each.matched ? 'matcher-yes' : 'matcher-no')) ?? [];
   return (
     <div className="node-head">
-      {tried && <StepMark step={step} />}
+      {steps && <StepMark step={step} />}
       <span className="node-matchers">
         {route.matchers.length === 0 && <span className="soft">{t('routes.all')}</span>}
         {route.matchers.map(({ text }, index) => (
-          <code key={text} className={`matcher${matcherClass(step?.matchers[index], tried)}`}>
+          <code key={text} className={`matcher ${matcherClasses[index] ?? ''}`}>
             {visibleText(text)}
           </code>
         ))}
@@ -145,16 +131,15 @@ const groupingOf = ({ groupByAll, groupBy }: RouteView): string =>
   groupByAll ? '...' : groupBy.join(', ');
 
 /** The grouping and timers that differ from the parent's, and the time intervals, which are never inherited. */
-function NodeSettings({
-  route,
-  parent,
-}: {
-  readonly route: RouteView;
-  readonly parent: RouteView | undefined;
-}): ReactElement | null {
+function NodeSettings({ route, parent }: Pick<NodeProps, 'route' | 'parent'>): ReactElement | null {
   const t = useT();
   const timers = useTimings()(route, parent);
-  const intervals = [...route.muteTimeIntervals, ...route.activeTimeIntervals];
+  const intervals = (
+    [
+      ['mute_time_interval', 'bell-off', route.muteTimeIntervals],
+      ['active_time_interval', 'clock', route.activeTimeIntervals],
+    ] as const
+  ).filter(([, , names]) => names.length > 0);
   const by = groupingOf(route);
   const setsGrouping = parent === undefined || by !== groupingOf(parent);
   if (!setsGrouping && timers === '' && intervals.length === 0) return null;
@@ -167,34 +152,27 @@ function NodeSettings({
         </span>
       )}
       {timers !== '' && <span>{timers}</span>}
-      {intervals.length > 0 && (
-        <span>
-          <Icon name="clock" size={12} /> {visibleText(intervals.join(', '))}
+      {intervals.map(([kind, icon, names]) => (
+        <span key={kind}>
+          <Icon name={icon} size={12} /> {t(`mute.${kind}`)} {visibleText(names.join(', '))}
         </span>
-      )}
+      ))}
     </div>
   );
 }
 
 /** The result of evaluating this route. */
-function StepMark({ step }: { readonly step: RouteStep | undefined }): ReactElement {
+export function StepMark({ step }: { readonly step: RouteStep | undefined }): ReactElement {
   const t = useT();
-  if (step === undefined)
-    return (
-      <span className="mark soft" title={t('step.unseen')}>
-        <span className="sr-only">{t('step.unseen')}</span>·
-      </span>
-    );
-  const icon = step.result === 'refused' ? 'close' : step.result === 'taken' ? 'check' : 'down';
+  const result = step?.result ?? 'unseen';
   return (
-    <span className={`mark mark-${step.result.replace(' ', '-')}`} title={t(`step.${step.result}`)}>
-      <Icon name={icon} size={13} />
-      <span className="sr-only">{t(`step.${step.result}`)}</span>
+    <span
+      className={`mark mark-${result.replace(' ', '-')}`}
+      title={t(`step.${result}`)}
+      role="img"
+      aria-label={t(`step.${result}`)}
+    >
+      {result === 'unseen' ? '·' : <Icon name={STEP_ICONS[result]} size={13} />}
     </span>
   );
-}
-
-function matcherClass(step: MatcherStep | undefined, tried: boolean): string {
-  if (!tried || step === undefined) return '';
-  return step.matched ? ' matcher-yes' : ' matcher-no';
 }

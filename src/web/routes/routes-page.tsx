@@ -1,87 +1,66 @@
-import { useMemo } from 'react';
 import type { ReactElement } from 'react';
 import type { RoutesResponse } from '../../contract/routes.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
-import { goTo, hrefOf, type HashRoute } from '../base/hash-route.ts';
-import { formatMatcher, parseMatchers, type Matcher } from '../base/matchers.ts';
+import type { HashRoute } from '../base/hash-route.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { explainHref } from '../alerts/alerts-url.ts';
-import { ALL_ALERTS } from '../queries/alerts.ts';
+import { ExplainSummary } from '../explain/explain-summary.tsx';
+import { enteredLabels, LabelsForm } from '../explain/labels-form.tsx';
 import { useExplain, useReceiversHealth, useRoutes } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Failing, FailingReason } from '../shell/failing-receivers.tsx';
-import { MatcherInput } from '../ui/matcher-input.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { ConfigWarnings } from './config-warnings.tsx';
 import { EscalationSection } from './escalation-section.tsx';
-import { labelsOf, RouteTree } from './route-tree.tsx';
+import { RouteTree } from './route-tree.tsx';
 import './routes.css';
 
 /** The routing tree with current alert counts, and a form to test a label set against it. */
 export function RoutesPage({ route }: { readonly route: HashRoute }): ReactElement {
   const t = useT();
   const routes = useRoutes();
-  const text = route.params.get('labels') ?? '';
-  const matchers = useMemo(() => readMatchers(text), [text]);
-  const labels = labelsOf(matchers);
-  const explained = useExplain(Object.keys(labels).length === 0 ? undefined : { labels });
+  const labels = enteredLabels(route);
+  const { data, error } = useExplain(labels && { labels });
+  // A disabled query keeps its previous data.
+  const response = labels && data;
   if (routes.data === undefined)
     return routes.error === null ? (
       <Loading />
     ) : (
       <Failure error={routes.error} onRetry={() => void routes.refetch()} />
     );
-  const response = Object.keys(labels).length === 0 ? undefined : explained.data;
   return (
     <div className="page">
       <h1>{t('nav.routes')}</h1>
       <ConfigWarnings of={routes.data} />
-      <div className="card try-labels">
-        <label className="field-label" htmlFor="try">
-          {t('routes.try')}
-        </label>
-        <MatcherInput
-          label={t('routes.tryLabel')}
-          matchers={matchers}
-          selection={ALL_ALERTS}
-          onChange={(changed) => goTo(triedHref(changed), 'replace')}
-          problem={
-            matchers.some(({ operator }) => operator !== '=')
-              ? t('routes.onlyEqual')
-              : explained.error?.message
-          }
-        />
+      <LabelsForm title={t('routes.try')} route={route} error={error}>
         {response !== undefined && (
-          <p aria-live="polite">
-            {t('routes.goesTo')}{' '}
-            <strong>
-              {response.routes.map(({ receiver }) => visibleText(receiver)).join(', ')}
-            </strong>{' '}
-            <button
-              type="button"
-              className="button button-small"
-              onClick={() => goTo(explainHref(labels))}
-            >
-              {t('routes.why')}
-            </button>
-          </p>
+          <div aria-live="polite">
+            <p>
+              {t('routes.goesTo')}{' '}
+              <strong>
+                {response.routes.map(({ receiver }) => visibleText(receiver)).join(', ')}
+              </strong>{' '}
+              <a
+                className="button button-small"
+                href={`${explainHref(response.labels)}&exact=true`}
+              >
+                {t('routes.why')}
+              </a>
+            </p>
+            {response.forecast ? (
+              <ExplainSummary forecast={response.forecast} />
+            ) : (
+              <ExplainSummary {...response} />
+            )}
+          </div>
         )}
-      </div>
+      </LabelsForm>
       <RouteTree root={routes.data.root} explained={response} />
       <EscalationSection of={routes.data} />
       <Receivers of={routes.data} />
     </div>
   );
-}
-
-function readMatchers(text: string): readonly Matcher[] {
-  const parsed = parseMatchers(text);
-  return parsed.kind === 'ok' ? parsed.matchers : [];
-}
-
-function triedHref(matchers: readonly Matcher[]): string {
-  const labels = matchers.length === 0 ? undefined : matchers.map(formatMatcher).join(', ');
-  return hrefOf('/routes', { labels });
 }
 
 function Receivers({ of }: { readonly of: RoutesResponse }): ReactElement {

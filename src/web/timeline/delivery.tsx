@@ -28,29 +28,32 @@ const DELIVERY_STYLES = {
 export function deliveryStyle({
   state,
   call,
-}: ReceiverDelivery): readonly [tone: string, icon: IconName] {
+}: Pick<ReceiverDelivery, 'state' | 'call'>): readonly [tone: string, icon: IconName] {
   return state === 'sent' && call ? CALL_STYLES[call] : DELIVERY_STYLES[state];
 }
 
 interface DeliveryProps {
   readonly of: ReceiverDelivery;
   readonly isFiring: boolean;
+  /** The alert is hypothetical. */
+  readonly isForecast?: boolean;
 }
 
 /** The server's statement of whether a receiver was notified, as one sentence with notes for each person. */
-export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
-  if (of.people === undefined) return <Sentence of={of} isFiring={isFiring} />;
+export function Delivery({ of, ...tense }: DeliveryProps): ReactElement {
+  if (of.people === undefined) return <Sentence of={of} {...tense} />;
   return (
     <span className="delivery-people">
       {of.people.map((each, index) => (
-        <Sentence key={index} of={each} isFiring={isFiring} />
+        <Sentence key={index} of={each} {...tense} />
       ))}
     </span>
   );
 }
 
-function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
+function Sentence(props: DeliveryProps): ReactElement {
   const t = useT();
+  const { of, isFiring } = props;
   const { state, error, groupError, pausedUntil, muted, integrations, call } = of;
   const [tone, icon] = deliveryStyle(of);
   const [attemptStartedAt] = integrations.flatMap((each) => each.attemptStartedAt ?? []).sort();
@@ -60,7 +63,7 @@ function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
         <Icon name={icon} size={15} />
       </span>
       <span>
-        <strong>{visibleText(deliveryName(of))}</strong> <Statement of={of} isFiring={isFiring} />
+        <strong>{visibleText(deliveryName(of))}</strong> <Statement {...props} />
         {state === 'partly sent' && (
           <span className="delivery-note soft">
             {integrations
@@ -115,7 +118,7 @@ function SkipCause({ of }: Pick<DeliveryProps, 'of'>): ReactElement | null {
   );
 }
 
-function Statement({ of, isFiring }: DeliveryProps): ReactElement {
+function Statement({ of, isFiring, isForecast }: DeliveryProps): ReactElement {
   const t = useT();
   const { state, notifiedAt, error = '', muted, dueAt, cause, skipCause, call } = of;
   switch (state) {
@@ -137,6 +140,7 @@ function Statement({ of, isFiring }: DeliveryProps): ReactElement {
         </>
       );
     case 'pending':
+      if (isForecast) return <>{t('delivery.would')}</>;
       if (of.pausedUntil !== undefined) return <>{t('delivery.paused')}</>;
       if (dueAt === undefined) return <>{t('delivery.sending')}</>;
       return (
@@ -147,12 +151,14 @@ function Statement({ of, isFiring }: DeliveryProps): ReactElement {
     case 'muted':
       return (
         <>
-          {t(isFiring ? 'delivery.muted' : 'delivery.wasMuted')} {muted && <MutedBy of={muted} />}
+          {t(isForecast ? 'delivery.wouldNot' : isFiring ? 'delivery.muted' : 'delivery.wasMuted')}{' '}
+          {muted && <MutedBy of={muted} />}
         </>
       );
+    case 'no integrations':
+      return <>{t(isForecast ? 'delivery.wouldNot.no integrations' : `delivery.${state}`)}</>;
     case 'unknown':
     case 'not sent':
-    case 'no integrations':
       return <>{t(`delivery.${skipCause ?? of.canceledBy ?? cause ?? state}`)}</>;
   }
 }

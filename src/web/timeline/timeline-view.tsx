@@ -155,7 +155,7 @@ function Title({
       return (
         <>
           {t('timeline.muted', { receivers: visibleText(receivers.join(', ')) })}{' '}
-          {muted && <MutedBy of={muted} />}
+          {muted && <MutedBy of={muted} maxNames={Infinity} />}
         </>
       );
     case 'deduplicated':

@@ -18,6 +18,8 @@ export const explain = {
   'explain.candidates': '{n} firing alerts match. Which one?',
   'explain.past': 'Select an alert that has ended.',
   'explain.refused': '{n} other routes did not match',
+  'explain.substituted':
+    'Showing the only firing alert with these labels. It has more, which are listed below.',
   'explain.exact': 'Explain an alert with these labels only',
   'explain.fires': 'firing',
   'explain.firesNot': 'not firing',

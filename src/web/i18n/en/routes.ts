@@ -1,7 +1,7 @@
 export const routes = {
   'routes.try': 'Where would an alert with these labels go?',
   'routes.tryLabel': 'Labels',
-  'routes.onlyEqual': 'Use name="value" here',
+  'routes.onlyEqual': 'Use name="value" here, with one value for each label',
   'routes.goesTo': 'Routed to',
   'routes.why': 'Explain',
   'routes.tree': 'Route tree',

@@ -17,6 +17,8 @@ export const timeline = {
   'delivery.escalation': 'was skipped after escalating the alert',
   'delivery.no integrations': 'has no integrations, so nobody is notified',
   'delivery.would': 'would be notified',
+  'delivery.wouldNot': 'would not be notified:',
+  'delivery.wouldNot.no integrations': 'would not be notified: it has no integrations',
   'delivery.lastError': 'Last error:',
   'delivery.groupError': 'The last notification of its group failed:',
   'delivery.paused': 'has not been notified yet',
@@ -49,7 +51,7 @@ export const timeline = {
   'deliveryState.inhibition': 'Inhibited',
   'deliveryState.mute_time_interval': 'Time-muted',
   'deliveryState.active_time_interval': 'Time-muted',
-  'deliveryState.not firing': 'Not firing',
+  'deliveryState.would': 'Would be notified',
 
   'mutedBy.silence': 'silenced by',
   'mutedBy.inhibition': 'inhibited by',

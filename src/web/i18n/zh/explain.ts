@@ -18,6 +18,7 @@ export const explain = {
   'explain.candidates': '有 {n} 条触发中的告警匹配，是哪一条？',
   'explain.past': '请选择一条已结束的告警。',
   'explain.refused': '另有 {n} 个路由不匹配',
+  'explain.substituted': '显示的是唯一带有这些标签的触发中告警，它的其他标签列在下方。',
   'explain.exact': '仅按这些标签排查',
   'explain.fires': '正在触发',
   'explain.firesNot': '当前未触发',

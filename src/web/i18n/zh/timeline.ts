@@ -17,6 +17,8 @@ export const timeline = {
   'delivery.escalation': '已跳过：本人已升级此告警',
   'delivery.no integrations': '没有配置集成，不通知任何人',
   'delivery.would': '触发时会收到通知',
+  'delivery.wouldNot': '触发时不会收到通知：',
+  'delivery.wouldNot.no integrations': '触发时不会收到通知：没有配置集成',
   'delivery.lastError': '最近的错误：',
   'delivery.groupError': '该分组的上一次通知失败：',
   'delivery.paused': '尚未收到通知',
@@ -47,7 +49,7 @@ export const timeline = {
   'deliveryState.inhibition': '被抑制',
   'deliveryState.mute_time_interval': '时段屏蔽',
   'deliveryState.active_time_interval': '时段屏蔽',
-  'deliveryState.not firing': '未触发',
+  'deliveryState.would': '触发时会通知',
 
   'mutedBy.silence': '已被静默',
   'mutedBy.inhibition': '已被抑制',
