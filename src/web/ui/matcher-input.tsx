@@ -7,7 +7,7 @@ import {
   type Matcher,
   type ParsedMatchers,
 } from '../base/matchers.ts';
-import { isPlainText, wordsOf } from '../base/search-text.ts';
+import { isPlainText, quoteTerm, wordsOf } from '../base/search-text.ts';
 import { visibleText } from '../base/safe-link.ts';
 import type { AlertSelection } from '../queries/alerts.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -59,7 +59,7 @@ export function MatcherInput(props: MatcherInputProps): ReactElement {
   const editMatcher = (index: number): void =>
     edit(matchers.map(formatMatcher)[index], { matchers: matchers.toSpliced(index, 1), texts });
   const editText = (index: number): void =>
-    edit(texts[index], { matchers, texts: texts.toSpliced(index, 1) });
+    edit(texts.map(quoteTerm)[index], { matchers, texts: texts.toSpliced(index, 1) });
   const isEmpty = matchers.length + texts.length === 0;
   return (
     <div className="matchers">
@@ -122,15 +122,21 @@ function useTyped(props: MatcherInputProps): {
   };
   const take = (from: string, { matchers, texts }: Filter): boolean => {
     const read = parseMatchers(from);
-    if (read.kind === 'ok') {
+    if (isWord(from)) {
+      const words = wordsOf(from);
+      if (defaultLabel === undefined) onChange(matchers, [...new Set([...texts, ...words])]);
+      else
+        onChange(
+          [...matchers, { name: defaultLabel, operator: '=', value: words.join(' ') }],
+          texts,
+        );
+    } else if (read.kind === 'ok') {
       const added = read.matchers.filter((m) => !matchers.some((known) => sameMatcher(known, m)));
       onChange([...matchers, ...added], texts);
-    } else if (!isWord(from)) {
+    } else {
       setTried(true);
       return false;
-    } else if (defaultLabel === undefined)
-      onChange(matchers, [...new Set([...texts, ...wordsOf(from)])]);
-    else onChange([...matchers, { name: defaultLabel, operator: '=', value: from.trim() }], texts);
+    }
     change('');
     return true;
   };
