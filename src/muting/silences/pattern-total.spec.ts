@@ -1,7 +1,9 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { LabelSet } from '../../labels/label-set.ts';
 import { msToNs, type SilenceRecord } from '../../state/records/records.ts';
+import { PatternTotal } from './pattern-total.ts';
 import { PLAN_ANNOTATION } from './query.ts';
+import { Silence } from './silence.ts';
 import { aRecord, aSilence, openSilences } from './testing/a-silence.ts';
 
 const NOW = 1500;
@@ -31,6 +33,24 @@ describe('the regular expressions of all silences', () => {
     const id = await silences.set(aSilence(large('b')), NOW);
     await silences.set(aSilence({ ...large('c'), id }), NOW);
     expect(silences.countByState(NOW)).toMatchObject({ active: 2, expired: 1 });
+  });
+
+  it('are not read far below the limit', () => {
+    const silence = Silence.of(aRecord(large('a')), undefined);
+    const stored = { [Symbol.iterator]: jest.fn(() => [silence].values()) };
+    const total = new PatternTotal();
+    total.count(silence, 1);
+    const exceededAt = (limit: number) =>
+      total.exceededBy(Silence.of(aRecord(large('b')), undefined), stored, {
+        replacedIds: [],
+        limit,
+        nowMs: NOW,
+      });
+    expect(exceededAt(2500)).toBeUndefined();
+    expect(stored[Symbol.iterator]).not.toHaveBeenCalled();
+    expect(exceededAt(1500)).toMatch(/limit: 1500/);
+    total.count(silence, -1);
+    expect(exceededAt(1500)).toBeUndefined();
   });
 
   it('include named silences', async () => {

@@ -1,6 +1,7 @@
 import { compileAnchored, programSize, releaseProgram } from '../../labels/regexp/regexp.ts';
 import { PLAN_ANNOTATION } from './query.ts';
 import type { Silence } from './silence.ts';
+import { addTo } from './silence-space.ts';
 
 interface TotalOptions {
   /** The silences that the new one replaces. */
@@ -10,28 +11,41 @@ interface TotalOptions {
   readonly nowMs: number;
 }
 
-/**
- * Describes why the regular expressions of `silence` do not fit beside those of `others`, or returns undefined. Equal
- * patterns share a program. A silence that adds no program always fits, so a store above the limit stays editable.
- */
-export function exceededPatternTotal(
-  silence: Silence,
-  others: Iterable<Silence>,
-  { replacedIds, limit, nowMs }: TotalOptions,
-): string | undefined {
-  const added = new Set(patternsOf(silence, nowMs));
-  if (sizeOf(added) === 0) return undefined;
-  const kept = new Set<string>();
-  for (const other of others)
-    for (const pattern of patternsOf(other, nowMs)) {
-      added.delete(pattern);
-      if (!replacedIds.includes(other.id)) kept.add(pattern);
-    }
-  if (sizeOf(added) === 0) return undefined;
-  for (const pattern of patternsOf(silence, nowMs)) kept.add(pattern);
-  const total = sizeOf(kept);
-  if (total <= limit) return undefined;
-  return `regular expressions of all silences compile to ${total} instructions (limit: ${limit}): expire other silences, simplify the expression or raise the server's memory limit`;
+/** The instructions that the regular expressions of the stored silences compile to. Equal patterns share a program. */
+export class PatternTotal {
+  readonly #uses = new Map<string, number>();
+  /** Includes expired silences, because nothing reports the end of one. */
+  #upperBound = 0;
+
+  count(silence: Silence, sign: 1 | -1): void {
+    for (const pattern of allPatternsOf(silence))
+      if (addTo(this.#uses, pattern, sign) === (sign === 1 ? 1 : 0))
+        this.#upperBound += sign * sizeOf([pattern]);
+  }
+
+  /**
+   * Describes why the regular expressions of `silence` do not fit beside those of `stored`, or returns undefined. A silence
+   * that adds no program always fits, so a store above the limit stays editable. Reads `stored` only near the limit.
+   */
+  exceededBy(
+    silence: Silence,
+    stored: Iterable<Silence>,
+    { replacedIds, limit, nowMs }: TotalOptions,
+  ): string | undefined {
+    const added = new Set(patternsOf(silence, nowMs));
+    if (sizeOf(added) === 0 || this.#upperBound + sizeOf(added) <= limit) return undefined;
+    const kept = new Set<string>();
+    for (const other of stored)
+      for (const pattern of patternsOf(other, nowMs)) {
+        added.delete(pattern);
+        if (!replacedIds.includes(other.id)) kept.add(pattern);
+      }
+    if (sizeOf(added) === 0) return undefined;
+    for (const pattern of patternsOf(silence, nowMs)) kept.add(pattern);
+    const total = sizeOf(kept);
+    if (total <= limit) return undefined;
+    return `regular expressions of all silences compile to ${total} instructions (limit: ${limit}): expire other silences, simplify the expression or raise the server's memory limit`;
+  }
 }
 
 /** Frees the programs that only expired silences use, because they no longer count towards the total. */
@@ -55,7 +69,7 @@ function allPatternsOf(silence: Silence): string[] {
 }
 
 /** Compiles nothing: the silences keep their patterns in the cache of `compileAnchored`. */
-function sizeOf(patterns: ReadonlySet<string>): number {
+function sizeOf(patterns: Iterable<string>): number {
   let size = 0;
   for (const pattern of patterns) size += programSize(compileAnchored(pattern));
   return size;

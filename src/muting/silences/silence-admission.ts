@@ -1,6 +1,5 @@
 import { CodedError } from '../../base/errors.ts';
 import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
-import { exceededPatternTotal } from './pattern-total.ts';
 import type { SilenceLimits } from './silence-limits.ts';
 import type { SilenceStore } from './silence-store.ts';
 import type { Silence } from './silence.ts';
@@ -59,7 +58,7 @@ export class SilenceAdmission {
     const store = this.#store;
     const { record } = silence;
     const nowMs = nsToMs(record.updatedAtNs);
-    const exceeded = exceededPatternTotal(silence, store.values(), {
+    const exceeded = store.patterns.exceededBy(silence, store.values(), {
       replacedIds: [silence.id, replacedId],
       limit: this.#limits.maxPatternSize,
       nowMs,

@@ -19,22 +19,14 @@ export class SilenceSpace {
     return this.#bytes;
   }
 
-  add(record: SilenceRecord): void {
-    this.#count(record, 1);
-  }
-
-  remove(record: SilenceRecord): void {
-    this.#count(record, -1);
-  }
-
   /** The change in size if `record` were added, or stored instead of `replaced`. */
   growthBy(record: SilenceRecord, replaced?: SilenceRecord): number {
     const before = this.#bytes;
-    this.add(record);
-    if (replaced !== undefined) this.remove(replaced);
+    this.count(record, 1);
+    if (replaced !== undefined) this.count(replaced, -1);
     const growth = this.#bytes - before;
-    if (replaced !== undefined) this.add(replaced);
-    this.remove(record);
+    if (replaced !== undefined) this.count(replaced, 1);
+    this.count(record, -1);
     return growth;
   }
 
@@ -46,7 +38,7 @@ export class SilenceSpace {
     return limitBytes - Math.min(limitBytes * RESERVED_SHARE, this.#bytesByAuthor.get(author) ?? 0);
   }
 
-  #count(record: SilenceRecord, sign: 1 | -1): void {
+  count(record: SilenceRecord, sign: 1 | -1): void {
     const bytes = sign * recordBytesOf(record);
     this.#bytes += bytes;
     addTo(this.#bytesByAuthor, record.createdBy, bytes);
@@ -68,7 +60,7 @@ function recordBytesOf(record: SilenceRecord): number {
 }
 
 /** Returns the new total. A key whose total is zero is deleted. */
-function addTo(totals: Map<string, number>, key: string, amount: number): number {
+export function addTo(totals: Map<string, number>, key: string, amount: number): number {
   const total = (totals.get(key) ?? 0) + amount;
   if (total === 0) totals.delete(key);
   else totals.set(key, total);

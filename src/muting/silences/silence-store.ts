@@ -10,7 +10,7 @@ import {
 } from '../../state/records/records.ts';
 import { compareRecords } from '../../state/records/replicated-map.ts';
 import { AlertSilencer } from './alert-silencer.ts';
-import { releaseExpiredPrograms } from './pattern-total.ts';
+import { PatternTotal, releaseExpiredPrograms } from './pattern-total.ts';
 import { belongsToPlan } from './query.ts';
 import { SILENCE_KIND } from './silence-kind.ts';
 import type { SilenceLimits } from './silence-limits.ts';
@@ -31,6 +31,7 @@ interface SilenceStoreOptions {
 /** The latest version of each silence, compiled and indexed in memory, and its journal. */
 export class SilenceStore {
   readonly space = new SilenceSpace();
+  readonly patterns = new PatternTotal();
   readonly #silences = new Map<string, Silence>();
   readonly #silencer: AlertSilencer;
   readonly #options: SilenceStoreOptions;
@@ -236,15 +237,20 @@ export class SilenceStore {
 
   #unload(silence: Silence): void {
     this.#silences.delete(silence.id);
-    this.space.remove(silence.record);
+    this.#count(silence, -1);
     this.#silencer.remove([silence.id]);
+  }
+
+  #count(silence: Silence, sign: 1 | -1): void {
+    this.space.count(silence.record, sign);
+    this.patterns.count(silence, sign);
   }
 
   #put(silence: Silence, stage: CompileStage): void {
     const previous = this.#silences.get(silence.id);
     this.#silences.set(silence.id, silence);
-    this.space.add(silence.record);
-    if (previous !== undefined) this.space.remove(previous.record);
+    this.#count(silence, 1);
+    if (previous !== undefined) this.#count(previous, -1);
     if (!belongsToPlan(silence.record))
       this.#earliestEndMs = Math.min(this.#earliestEndMs, silence.endsAtMs);
     this.#silencer.put(silence);
