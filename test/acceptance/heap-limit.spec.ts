@@ -58,6 +58,23 @@ it('rejects new alerts at the heap limit, and restarts with a smaller heap and i
   expect(await smaller.program.stop(60_000)).toEqual({ code: 0, signal: null });
 }, 120_000);
 
+it('survives a post that would not fit beside its alerts', async () => {
+  await using cleanup = new AsyncDisposableStack();
+  const server = await (await starter(cleanup))(128);
+  for (let batch = 0; batch < MAX_BATCHES; batch++)
+    if ((await postBatch(server, batch)).status !== 200) break;
+  const large = Array.from({ length: 28_000 }, (_, i) => ({
+    labels: { alertname: '磁盘', instance: `${i}` },
+    annotations: { description: `${i}`.padEnd(1000, '.') },
+  }));
+  const response = await postJson(`${server.url}/api/v2/alerts`, large);
+  expect([response.status, response.text]).toEqual([
+    503,
+    expect.stringContaining('smaller batches'),
+  ]);
+  expect((await postBatch(server, 0)).status).toBe(200);
+}, 120_000);
+
 it('starts with more stored silences than its whole heap, and deletes none of them', async () => {
   await using cleanup = new AsyncDisposableStack();
   const start = await starter(cleanup);
