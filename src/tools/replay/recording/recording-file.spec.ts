@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { formatRecording, parseRecording } from './recording-file.ts';
+import { formatRecording, parseRecording, readRecording } from './recording-file.ts';
 
 const HEADER =
   '{"format":"tocsin-replay","version":1,"source":"prometheus","from":"2026-01-05T00:00:00.000Z","to":"2026-01-12T00:00:00.000Z","firings":1,"warnings":[],"ignoresRelabeling":false}\n';
@@ -8,6 +8,12 @@ const TEXT = `${HEADER}{"labels":{"alertname":"磁盘"},"startsAt":"2026-01-06T0
 it('reads and writes version 1, with either line ending', () => {
   expect(formatRecording(parseRecording(TEXT, 'f'))).toBe(TEXT);
   expect(formatRecording(parseRecording(TEXT.replaceAll('\n', '\r\n'), 'f'))).toBe(TEXT);
+});
+
+it('stops reading a file that would not fit into the heap', async () => {
+  await expect(readRecording('/dev/zero', 8 * 2 ** 20)).rejects.toThrow(
+    'more than 2 MiB in /dev/zero, a quarter of the heap: record a shorter period',
+  );
 });
 
 it.each([

@@ -5,6 +5,7 @@ import * as z from 'zod/mini';
 import { decodeText } from '../../../base/encoding/decode-text.ts';
 import { DAY_MS } from '../../../base/duration.ts';
 import { messageOf } from '../../../base/errors.ts';
+import { HEAP_LIMIT_BYTES } from '../../../base/memory/heap-shares.ts';
 import { toTimestamp } from '../../../base/time/time-format.ts';
 import { parseTimestamp } from '../../../base/time/timestamp.ts';
 import { jsonLine } from '../../../cli/text.ts';
@@ -13,6 +14,7 @@ import { type Firing, normalizeFirings, type Recording } from './recording.ts';
 
 const FORMAT = 'tocsin-replay';
 const VERSION = 1;
+const MIB = 2 ** 20;
 const RECORD_AGAIN = 'run "tocsin replay record" again';
 const NOT_A_RECORDING = 'expected the output of "tocsin replay record"';
 
@@ -61,12 +63,21 @@ export function optionalTimestamp(ms: number | undefined): string | undefined {
 }
 
 /** `file` may be a pipe, whose size is unknown in advance. */
-export async function readRecording(file: string): Promise<Recording> {
-  const maxBytes = MAX_RECORDING_MIB * 2 ** 20;
+export async function readRecording(
+  file: string,
+  heapLimitBytes = HEAP_LIMIT_BYTES,
+): Promise<Recording> {
+  // The bytes, their text and the parsed firings are in memory together.
+  const maxMib = Math.min(MAX_RECORDING_MIB, Math.floor(heapLimitBytes / 4 / MIB));
+  const maxBytes = maxMib * MIB;
   const bytes = await buffer(createReadStream(file, { end: maxBytes })).catch((cause: unknown) => {
     throw new Error(`failed to read the recording ${file}: ${messageOf(cause)}`);
   });
-  if (bytes.length > maxBytes) throw tooLargeError(MAX_RECORDING_MIB, `MiB in ${file}`);
+  if (bytes.length > maxBytes)
+    throw tooLargeError(
+      maxMib,
+      `MiB in ${file}${maxMib < MAX_RECORDING_MIB ? ', a quarter of the heap' : ''}`,
+    );
   return parseRecording(decodeText(bytes, file), file);
 }
 
