@@ -76,7 +76,7 @@ function isAtNight(
 
 /** Without a fault, a notification has the annotations of the latest post to its replica, or newer ones. */
 function hasStaleAnnotation(
-  { posts, contract, plan }: Evidence,
+  { posts, contract, downtimes, plan }: Evidence,
   { replica, values, integration }: Delivery,
   { id, firing }: AlertHistory,
   recently: Interval,
@@ -88,7 +88,11 @@ function hasStaleAnnotation(
   // As in Alertmanager, an alert that resolves during the peer wait is sent as its flush saw it.
   const snapshotMs = recently[0] - (covers(firing.certainly, recently) ? 0 : contract.peerWaitMs);
   // The posts of two senders can overtake each other.
-  const newer: Interval = [evaluatedMs + REPLICATION_MS, snapshotMs];
+  // A crash can lose the latest annotations, which Alertmanager never stores.
+  const crash = downtimes.findLast(
+    (each) => each.kind === 'crash' && each.replica === replica && each.fromMs < snapshotMs,
+  );
+  const newer: Interval = [Math.max(evaluatedMs + REPLICATION_MS, crash?.fromMs ?? 0), snapshotMs];
   return posts.some(
     (each) =>
       each.id === id &&
