@@ -19,11 +19,15 @@ describe('the command line', () => {
     ],
     [['serve', '-h'], ['-h']],
     [['help', 'serve'], ['--help']],
-    [['version'], ['--version']],
   ])('passes %j to the server and returns its exit code', async (args, serverArgs) => {
     const runServer = jest.fn<CommandContext['runServer']>().mockResolvedValue(7);
     expect(await runTestCli(args, { runServer })).toEqual({ code: 7, out: '', err: '' });
     expect(runServer.mock.calls).toEqual([[serverArgs]]);
+  });
+
+  it('shows the version without the server', async () => {
+    const { code, out } = await runTestCli(['version']);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^tocsin, version 0\.0\.0-dev /)]);
   });
 
   it.each([

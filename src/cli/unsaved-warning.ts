@@ -12,7 +12,7 @@ const REPLICATION: ReadonlyMap<string | null, string> = new Map([
 ]);
 
 /** The warning for a response whose change the server has applied but not saved, if it is one. */
-export function unsavedWarning(headers: Headers): string | undefined {
+export function unsavedWarning(headers: Pick<Headers, 'get'>): string | undefined {
   const stores = headers.get(UNSAVED_HEADER);
   if (stores === null) return undefined;
   const where = STORES.get(stores) ?? 'to storage';

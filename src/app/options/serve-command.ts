@@ -1,11 +1,11 @@
 import { hostname } from 'node:os';
 import { BUILD_INFO } from '../../base/build-info.ts';
+import { versionText } from '../../base/version-text.ts';
 import { CodedError } from '../../base/errors.ts';
 import { serverFlagsHelp } from '../../base/flags/flag-help.ts';
 import { nodeRuntime, processEnvironment } from '../../base/node/runtime.ts';
 import { parseServeArgs } from '../options.ts';
 import type { Options, ServeRequest } from '../options.ts';
-import { versionText } from './version.ts';
 
 const USAGE = `usage: tocsin [serve] [<flags>]
 

@@ -1,8 +1,13 @@
+import { BUILD_INFO } from '../../base/build-info.ts';
+import { nodeRuntime } from '../../base/node/runtime.ts';
+import { versionText } from '../../base/version-text.ts';
 import { defineCommand } from '../command.ts';
 
-/** `tocsin version`. Only the server's bundle contains the build information. */
 export const version = defineCommand({
   summary: 'Show the version.',
   flags: {},
-  run: (_flags, _args, { runServer }) => runServer(['--version']),
+  run: (_flags, _args, { io }) => {
+    io.out(versionText(BUILD_INFO, nodeRuntime()));
+    return Promise.resolve(0);
+  },
 });

@@ -1,5 +1,5 @@
-import type { BuildInfo } from '../../base/build-info.ts';
-import type { Runtime } from '../../base/node/runtime.ts';
+import type { BuildInfo } from './build-info.ts';
+import type { Runtime } from './node/runtime.ts';
 
 /** The text of `--version`, in Alertmanager's form. */
 export function versionText(build: BuildInfo, runtime: Runtime): string {

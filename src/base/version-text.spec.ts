@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { versionText } from './version.ts';
+import { versionText } from './version-text.ts';
 
 describe('the version', () => {
   it('shows the build and the runtime', () => {
