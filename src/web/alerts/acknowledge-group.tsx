@@ -7,7 +7,7 @@ import type { TargetGroup } from '../acknowledgements/target-alerts.tsx';
 import { formatMatcher } from '../base/matchers.ts';
 import { settleEach } from '../base/settle-each.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { unacknowledgedIn } from '../queries/alerts.ts';
+import { type AlertListing, alertsIn } from '../queries/alerts.ts';
 import { showDialog } from '../ui/dialog.tsx';
 import { nameOfGroup, titleOf } from './location.ts';
 import { ListContext } from './view-context.ts';
@@ -24,23 +24,32 @@ export function chosen(group: AlertGroup): ChosenGroup {
   return { id: group.id, group, count: group.counts.total - (group.counts.acknowledged ?? 0) };
 }
 
+/** Returns a function that loads all alerts of a row, except those outside the user's scope, which the server would reject. */
+export function useGroupAlerts(): (
+  group: AlertGroup,
+  filter?: Pick<AlertListing, 'acknowledged'>,
+) => Promise<readonly AlertView[]> {
+  const { listing } = useContext(ListContext);
+  const { scopes, scopeText } = usePermissions();
+  const filters = scopeText === undefined ? [[]] : scopes.map((scope) => scope.map(formatMatcher));
+  return async (group, filter) =>
+    // A row with a single alert already has it.
+    group.counts.total === 1 && scopeText === undefined
+      ? group.alerts
+      : await alertsIn({ ...listing, ...filter }, group.id, filters);
+}
+
 /** Returns a function that opens the acknowledge dialog for the unacknowledged alerts of some rows. */
 export function useAcknowledgeGroups(): (
   rows: readonly ChosenGroup[],
   onSent?: (failedIds: readonly string[]) => void,
 ) => void {
   const t = useT();
-  const { listing, common } = useContext(ListContext);
-  const { scopes, scopeText } = usePermissions();
-  // The server rejects a list with any alert outside the user's scope.
-  const filters = scopeText === undefined ? [[]] : scopes.map((scope) => scope.map(formatMatcher));
-  const alertsOf = async ({ group }: ChosenGroup): Promise<readonly AlertView[]> =>
-    // A row with a single alert already has it.
-    group.counts.total === 1 && scopeText === undefined
-      ? group.alerts
-      : await unacknowledgedIn(listing, group.id, filters);
+  const { common } = useContext(ListContext);
+  const { scopeText } = usePermissions();
+  const alertsOf = useGroupAlerts();
   const load = async (rows: readonly ChosenGroup[]): Promise<readonly TargetGroup[]> => {
-    const results = await settleEach(rows, alertsOf);
+    const results = await settleEach(rows, ({ group }) => alertsOf(group, { acknowledged: false }));
     // An alert that is routed to several receivers is in several notification groups.
     const seen = new Set<string>();
     const groups = rows.flatMap(({ group, count }, index) => {

@@ -4,6 +4,7 @@ import type { AlertGroup } from '../../contract/alerts.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { ActionButton } from '../access/action.tsx';
 import { usePermissions } from '../access/use-permissions.ts';
+import { useGroupAlerts } from '../alerts/acknowledge-group.tsx';
 import { titleOf } from '../alerts/location.ts';
 import { ApiError } from '../base/http.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -16,14 +17,14 @@ import {
 import { showDialog } from '../ui/dialog.tsx';
 import { AuthorField, useAuthor } from '../ui/form/fields.tsx';
 import { FormDialog } from '../ui/form/form.tsx';
+import { useAction } from '../ui/form/use-action.ts';
 import { BatchLoading } from '../ui/form/use-batch.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { namesOf } from './names.ts';
 
 interface EscalateProps {
-  /** At most `MAX_ESCALATED_ALERTS`. */
   readonly alerts: readonly AlertView[];
-  /** Set if the button is for a whole row, which can have more alerts. */
+  /** Set if the button is for a whole row, of which `alerts` may be only the first page. */
   readonly group?: AlertGroup | undefined;
 }
 
@@ -38,13 +39,13 @@ export function EscalateButton({ alerts, group }: EscalateProps): ReactElement |
   const permitted = alerts.filter((alert) => denial({ alerts: [alert] }) === undefined);
   const targets = permitted.length > 0 ? permitted : alerts;
   const { data } = useEscalationPreview(fingerprintsOf(targets), useAuthor());
+  const alertsOf = useGroupAlerts();
+  const open = useAction(async () => {
+    showDialog(<EscalateDialog alerts={group ? await alertsOf(group) : targets} group={group} />);
+  });
   if (data === undefined || data.recipients.length === 0) return null;
   return (
-    <ActionButton
-      on={{ alerts: targets }}
-      className="button button-small"
-      onClick={() => showDialog(<EscalateDialog alerts={targets} group={group} />)}
-    >
+    <ActionButton on={{ alerts: targets }} className="button button-small" onClick={open}>
       <Icon name="send" size={14} />
       {t('escalate.button')}
     </ActionButton>

@@ -47,7 +47,7 @@ export interface AlertListing extends AlertSelection {
 /** Each group comes with its first alert. */
 export const GROUPS_PER_PAGE = 40;
 const ALERTS_WITH_GROUP = 1;
-/** Page size within an expanded group. The group escalates its first page, so do not exceed `MAX_ESCALATED_ALERTS`. */
+/** Page size within an expanded group. */
 export const ALERTS_PER_PAGE = 100;
 
 function selectionQuery(selection: AlertSelection): Query {
@@ -191,8 +191,8 @@ export function useGroupPages(
   });
 }
 
-/** A group's unacknowledged alerts that match any of the `scopes`, most severe and newest first. @throws ApiError */
-export async function unacknowledgedIn(
+/** A group's alerts that match any of the `scopes`, most severe and newest first. @throws ApiError */
+export async function alertsIn(
   listing: AlertListing,
   id: string,
   scopes: readonly AlertSelection['filters'][],
@@ -200,7 +200,7 @@ export async function unacknowledgedIn(
   const found = new Map<string, AlertView>();
   for (const scope of scopes) {
     const filters = [...listing.filters, ...scope];
-    const query = listingQuery({ ...listing, filters, acknowledged: false, sort: 'severity' });
+    const query = listingQuery({ ...listing, filters, sort: 'severity' });
     for (let offset = 0; ; offset += MAX_PAGE_SIZE) {
       const { counts, page } = await getJson<GroupAlertsResponse>(`${EXT}/alerts/group`, {
         ...query,
