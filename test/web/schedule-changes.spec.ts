@@ -48,6 +48,7 @@ it('records an absence in all schedules, and deletes it', async () => {
   const { page, pageErrors } = await browser.open(world.at('#/on-call'));
   await page.locator('.shift-calendar').waitFor();
   expect(await page.locator('details[open]').count()).toBe(1);
+  await page.locator('.shift-legend', { hasText: /alice.*bob.*carol/ }).waitFor();
   await page.getByRole('button', { name: 'Add absence' }).click();
   await page.getByLabel('Absent person').selectOption('alice');
   await page.getByLabel('Covered by').selectOption('carol');
@@ -66,6 +67,22 @@ it('records an absence in all schedules, and deletes it', async () => {
   await page.close();
 });
 
+it('offers an absence only for people whose schedules are all in scope', async () => {
+  const { page } = await browser.open(world.at('#/on-call'));
+  await page.route(/\/schedules$/, async (route) => {
+    const body = await (await route.fetch()).text();
+    await route.fulfill({
+      json: JSON.parse(body.replace('"canOverride":true', '"canOverride":false')),
+    });
+  });
+  await page.reload();
+  await page.getByRole('button', { name: 'Add absence' }).click();
+  const options = page.getByLabel('Absent person').locator('option');
+  await options.first().waitFor({ state: 'attached' });
+  expect(await options.allTextContents()).toEqual(['dave']);
+  await page.close();
+});
+
 it('lists past shifts, and marks the time whose overrides are not stored as unknown', async () => {
   const { page } = await browser.open(world.at('#/on-call?view=past'));
   const names = page
@@ -78,6 +95,65 @@ it('lists past shifts, and marks the time whose overrides are not stored as unkn
     'alice',
     'carol',
   ]);
+  await page.close();
+});
+
+it('repeats a change whose response was lost, and explains a rejection in Chinese', async () => {
+  const { page } = await browser.open(world.at('#/on-call?view=list'));
+  const card = page.getByRole('region', { name: 'db', exact: true });
+  const confirmTwice = async (name: string): Promise<void> => {
+    let isLosing = true;
+    await page.route(/\/(overrides|changes)\/[^/]+$/, async (route) => {
+      const response = await route.fetch();
+      await (isLosing ? route.abort() : route.fulfill({ response }));
+    });
+    const button = page.getByRole('dialog').getByRole('button', { name });
+    await page.locator('.change-preview li').first().waitFor();
+    await button.click();
+    await page.getByRole('dialog').getByRole('alert').waitFor();
+    isLosing = false;
+    await button.click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  };
+  await card.getByRole('button', { name: 'Cover' }).first().click();
+  await page.getByLabel('Member').selectOption('bob');
+  await page.getByLabel('Created by').fill('bob');
+  await confirmTwice('Save override');
+  await onCall(page, 'db', 'bob');
+
+  const chinese = (await browser.open(world.at('#/on-call'), { language: 'zh-CN' })).page;
+  await chinese.getByRole('button', { name: '添加替班' }).first().click();
+  await chinese.getByLabel('成员').selectOption('alice');
+  await chinese.getByText(/^bob 代替 alice 至 \d+月\d+日.*请在“被替班人”中选择 bob/).waitFor();
+  await chinese.close();
+
+  await card.getByRole('button', { name: 'Delete', exact: true }).click();
+  await confirmTwice('Delete');
+  await onCall(page, 'db', 'alice');
+  await page.close();
+});
+
+it('says what becomes of a cover whose member has left, or whose shift has moved', async () => {
+  const { page } = await browser.open(world.at('#/on-call?view=list'));
+  const card = page.getByRole('region', { name: 'db', exact: true });
+  await card.getByRole('button', { name: 'Cover' }).first().click();
+  await page.getByLabel('Member').selectOption('bob');
+  await page.getByLabel('Created by').fill('bob');
+  await page.getByRole('button', { name: 'Save override' }).click();
+  await onCall(page, 'db', 'bob');
+  for (const [members, text] of [
+    ['carol, alice', 'bob has left, so the next available member replaces alice'],
+    ['bob, carol, alice', 'The covered shift has moved'],
+    ['carol, alice, bob', 'replaces alice'],
+  ] as const) {
+    writeFileSync(file, extensions('db').replace('carol, alice, bob', members));
+    await httpRequest(`${world.server.url}/-/reload`, { method: 'POST' });
+    await page.reload();
+    await card.locator('.schedule-overrides').getByText(text).waitFor();
+  }
+  await card.getByRole('button', { name: 'Delete', exact: true }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await onCall(page, 'db', 'alice');
   await page.close();
 });
 

@@ -25,7 +25,7 @@ export function AbsenceButton({ schedules }: AbsenceProps): ReactElement {
   return (
     <ActionButton
       className="button"
-      denial={schedules.some(({ canOverride }) => canOverride) ? undefined : t('onCall.outside')}
+      denial={peopleInScope(schedules).length > 0 ? undefined : t('onCall.outside')}
       onClick={() => show(<AbsenceDialog schedules={schedules} />)}
     >
       {t('onCall.absence')}
@@ -37,7 +37,7 @@ function AbsenceDialog({ schedules }: AbsenceProps): ReactElement {
   const t = useT();
   const [id] = useState(randomId);
   const [openedAtMs] = useState(serverNow);
-  const people = [...new Set(schedules.flatMap(peopleOf))].sort();
+  const people = peopleInScope(schedules);
   const [draft, setDraft] = useState({
     person: useOwnName(people) ?? people[0] ?? '',
     coveredBy: '',
@@ -47,9 +47,9 @@ function AbsenceDialog({ schedules }: AbsenceProps): ReactElement {
   const comment = useState('');
   const { person, coveredBy } = draft;
   const own = schedules.filter((schedule) => peopleOf(schedule).includes(person));
-  const colleagues = people.filter(
-    (name) => name !== person && own.some(({ members }) => members.includes(name)),
-  );
+  const colleagues = [...new Set(own.flatMap(({ members }) => members))]
+    .filter((name) => name !== person)
+    .sort();
   const period = periodRequest(draft, openedAtMs);
   const body = period && { person, coveredBy: coveredBy === '' ? [] : [coveredBy], ...period };
   return (
@@ -88,6 +88,12 @@ function AbsenceDialog({ schedules }: AbsenceProps): ReactElement {
       </div>
     </ChangeDialog>
   );
+}
+
+/** An absence changes all schedules of its person. */
+function peopleInScope(schedules: readonly ScheduleView[]): readonly string[] {
+  const outside = new Set(schedules.filter((each) => !each.canOverride).flatMap(peopleOf));
+  return [...new Set(schedules.flatMap(peopleOf))].filter((name) => !outside.has(name)).sort();
 }
 
 function peopleOf({ members, namedPeople = [] }: ScheduleView): readonly string[] {

@@ -21,22 +21,25 @@ interface ChangeDialogProps {
   readonly change: ScheduleChange | undefined;
   /** Undefined for a cancellation, which has neither a comment nor an author. */
   readonly comment?: readonly [value: string, onChange: (value: string) => void];
-  /** For an existing override: the change to save, from its current version. */
-  readonly latest?: () => Promise<readonly [change: ScheduleChange | undefined, comment: string]>;
+  /** For an existing override: submits the change to its current version. */
+  readonly save?: (
+    submit: (change?: ScheduleChange, comment?: string) => Promise<string>,
+  ) => Promise<string>;
   readonly children: ReactNode;
 }
 
 /** The form of every schedule change. It saves the change only if it still moves the duties that the preview showed. */
 export function ChangeDialog(props: ChangeDialogProps): ReactElement {
-  const { title, submitLabel, done, change, comment, latest, children } = props;
+  const { title, submitLabel, done, change, comment, children } = props;
   const t = useT();
   const createdBy = useAuthor();
   const preview = useChangePreview(change);
-  const submit = async (): Promise<string> => {
-    const [wanted, note = ''] = (await latest?.()) ?? [change, comment?.[0]];
-    if (wanted === undefined) throw new Error(t('onCall.invalidEnd'));
+  const submit = async (wanted?: ScheduleChange, note = ''): Promise<string> => {
+    if (wanted === undefined) throw new Error(t('rejected.pastEnd'));
     const shown = preview.isPlaceholderData ? undefined : preview.data;
-    if (shown !== undefined && dutiesOf(await fetchChangePreview(wanted)) !== dutiesOf(shown))
+    const fresh = shown && (await fetchChangePreview(wanted));
+    // A change that is repeated after a lost response moves no duty.
+    if (fresh?.changes.length && dutiesOf(fresh) !== dutiesOf(shown))
       throw new Error(t('onCall.previewChanged'));
     await changeSchedule(wanted, { createdBy, comment: note.trim() });
     return done;
@@ -47,11 +50,11 @@ export function ChangeDialog(props: ChangeDialogProps): ReactElement {
       submitLabel={submitLabel}
       isDangerous={comment === undefined}
       isDisabled={change === undefined}
-      onSubmit={submit}
+      onSubmit={() => props.save?.(submit) ?? submit(change, comment?.[0])}
     >
       {children}
       {change === undefined ? (
-        <FormError>{t('onCall.invalidEnd')}</FormError>
+        <FormError>{t('rejected.pastEnd')}</FormError>
       ) : (
         <ChangePreview schedule={change.schedule} of={preview} />
       )}
@@ -71,17 +74,9 @@ export function ChangeDialog(props: ChangeDialogProps): ReactElement {
 }
 
 /** Omits the start times, which follow the clock for a change that starts now. */
-function dutiesOf({ changes, conflicts = [] }: OverridePreview): string {
-  return JSON.stringify([
-    changes.map(({ schedule, duty, before, after, endsAt }) => [
-      schedule,
-      duty,
-      before,
-      after,
-      endsAt,
-    ]),
-    conflicts.map(({ person, endsAt }) => [person, endsAt]),
-  ]);
+function dutiesOf(preview: OverridePreview | undefined): string {
+  const fields = ['schedule', 'duty', 'person', 'before', 'after', 'endsAt'];
+  return JSON.stringify([preview?.changes, preview?.conflicts], fields);
 }
 
 export function nameOption(name: string): ReactElement {

@@ -1,11 +1,14 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
-import type { DutyChange, OverridePreview } from '../../contract/schedules.ts';
+import type { OverridePreview } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { useErrorText } from '../ui/form/use-action.ts';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { Person } from './person.tsx';
 import { usePeriodText } from './use-period-text.ts';
+
+const DUTIES = { onCall: 'nav.onCall', backup: 'onCall.backup', step: 'onCall.step' } as const;
 
 /** Whose duties a change would move. */
 export function ChangePreview({
@@ -17,11 +20,14 @@ export function ChangePreview({
 }): ReactElement {
   const t = useT();
   const periodText = usePeriodText();
+  const errorText = useErrorText();
   const hasSchedules = data?.changes.some((each) => each.schedule !== schedule) === true;
+  const person = (name = ''): ReactElement =>
+    name === '' ? <span className="bad">{t('onCall.noRecipient')}</span> : <Person name={name} />;
   return (
     <div className="change-preview" role="status" aria-busy={isPlaceholderData}>
       <h3>{t('onCall.preview')}</h3>
-      {error && <p className="bad">{error.message}</p>}
+      {error && <p className="bad">{errorText(error)}</p>}
       {data?.absences?.map((absence, index) => (
         <p key={index} className="bad">
           {t('onCall.absentWarning', {
@@ -36,40 +42,19 @@ export function ChangePreview({
       {data?.changes.length === 0 && <p>{t('onCall.noChange')}</p>}
       <ul>
         {data?.changes.map((change, index) => (
-          <ChangeRow key={index} of={change} showsSchedule={hasSchedules} />
+          <li key={index}>
+            <span className="soft">{t(DUTIES[change.duty])}</span>{' '}
+            <span>
+              {person(change.after)} {t('onCall.insteadOf')} {person(change.before)}
+            </span>{' '}
+            <small className="soft">
+              {hasSchedules && `${visibleText(change.schedule)} · `}
+              {periodText(change)}
+            </small>
+          </li>
         ))}
       </ul>
       {data?.truncated && <p className="soft">{t('onCall.previewTruncated')}</p>}
     </div>
-  );
-}
-
-function ChangeRow({
-  of,
-  showsSchedule,
-}: {
-  readonly of: DutyChange;
-  readonly showsSchedule: boolean;
-}): ReactElement {
-  const t = useT();
-  const periodText = usePeriodText();
-  const person = (name: string | undefined): ReactElement =>
-    name === undefined ? (
-      <span className="bad">{t('onCall.noRecipient')}</span>
-    ) : (
-      <Person name={name} />
-    );
-  const duty = { onCall: 'nav.onCall', backup: 'onCall.backup', step: 'onCall.step' } as const;
-  return (
-    <li>
-      <span className="soft">{t(duty[of.duty])}</span>{' '}
-      <span>
-        {person(of.after)} {t('onCall.insteadOf')} {person(of.before)}
-      </span>{' '}
-      <small className="soft">
-        {showsSchedule && `${visibleText(of.schedule)} · `}
-        {periodText(of)}
-      </small>
-    </li>
   );
 }

@@ -81,9 +81,9 @@ export function OverrideDialog(props: DialogProps): ReactElement {
       done={t('named', { text: t('onCall.saved'), name: `${visibleText(draft.member)} (${name})` })}
       change={changeOf(draft)}
       comment={[draft.comment, (comment) => change({ comment })]}
-      latest={() => editor.latest().then((fresh) => [changeOf(fresh), fresh.comment])}
+      save={(submit) => editor.save((fresh) => submit(changeOf(fresh), fresh.comment))}
     >
-      <EditQuestion of={editor} ended={t('onCall.ended')} recreate={t('onCall.asNew')}>
+      <EditQuestion of={editor} ended={t('rejected.ended')} recreate={t('onCall.asNew')}>
         {stored && <OverrideSummary of={stored} />}
         <div>{visibleText(editor.current.comment)}</div>
       </EditQuestion>
@@ -92,7 +92,25 @@ export function OverrideDialog(props: DialogProps): ReactElement {
           ? t('onCall.overrideText')
           : t('onCall.replaceText', { name: visibleText(draft.replaces) })}
       </p>
-      <DraftFields schedule={schedule} draft={draft} onChange={change} />
+      <div className="override-fields">
+        <SelectField
+          label={t('onCall.member')}
+          value={draft.member}
+          onChange={(event) => change({ member: event.currentTarget.value })}
+          data-autofocus
+        >
+          {[...new Set([...schedule.members, draft.member])].map(nameOption)}
+        </SelectField>
+        <SelectField
+          label={t('onCall.replaces')}
+          value={draft.replaces}
+          onChange={(event) => change({ replaces: event.currentTarget.value })}
+        >
+          <option value="">{t('onCall.anyone')}</option>
+          {schedule.members.concat(schedule.namedPeople ?? []).map(nameOption)}
+        </SelectField>
+        <PeriodFields period={draft} onChange={change} />
+      </div>
     </ChangeDialog>
   );
 }
@@ -134,35 +152,4 @@ function newDraft(
   const shiftEndMs = shift && (shift.continues ? defaultEndMs : Date.parse(shift.endsAt));
   const endsAtMs = shiftEndMs ?? Math.min(defaultEndMs, handoverMs);
   return { hasEnded: false, member, replaces, comment: '', startsAtMs, endsAtMs };
-}
-
-interface FieldsProps {
-  readonly schedule: ScheduleView;
-  readonly draft: Draft;
-  readonly onChange: (change: Partial<Draft>) => void;
-}
-
-function DraftFields({ schedule, draft, onChange }: FieldsProps): ReactElement {
-  const t = useT();
-  return (
-    <div className="override-fields">
-      <SelectField
-        label={t('onCall.member')}
-        value={draft.member}
-        onChange={(event) => onChange({ member: event.currentTarget.value })}
-        data-autofocus
-      >
-        {[...new Set([...schedule.members, draft.member])].map(nameOption)}
-      </SelectField>
-      <SelectField
-        label={t('onCall.replaces')}
-        value={draft.replaces}
-        onChange={(event) => onChange({ replaces: event.currentTarget.value })}
-      >
-        <option value="">{t('onCall.anyone')}</option>
-        {schedule.members.concat(schedule.namedPeople ?? []).map(nameOption)}
-      </SelectField>
-      <PeriodFields period={draft} onChange={onChange} />
-    </div>
-  );
 }

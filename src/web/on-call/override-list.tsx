@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import type { OverrideView, SchedulesResponse, ScheduleView } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { useT } from '../i18n/i18n.tsx';
+import { type TextKey, useT } from '../i18n/i18n.tsx';
 import { useSchedules } from '../queries/schedules.ts';
 import { EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { StableList } from '../ui/list/stable-list.tsx';
@@ -10,6 +10,12 @@ import { findOverride } from './find-override.ts';
 import { OverrideButton } from './override-button.tsx';
 import { OverrideDialog } from './override-dialog.tsx';
 import { OverrideSummary } from './override-summary.tsx';
+
+const COVER_PROBLEMS: Readonly<Partial<Record<string, TextKey>>> = {
+  memberLeft: 'onCall.problem.coverLeft',
+  memberLeaving: 'onCall.problem.coverLeaving',
+  shiftMoved: 'onCall.problem.coverMoved',
+};
 
 export function OverrideList({ schedule }: { readonly schedule: ScheduleView }): ReactElement {
   const t = useT();
@@ -59,18 +65,17 @@ function OverrideRows({
 
 function OverrideRow({ schedule, of }: RowProps): ReactElement {
   const t = useT();
-  const { createdBy, comment, problem } = of;
+  const { createdBy, comment, problem, schedule: name, member, replaces = '' } = of;
+  const isCover = replaces !== '' && (of.swap === undefined || problem !== 'shiftMoved');
+  const key =
+    problem && ((isCover && COVER_PROBLEMS[problem]) || (`onCall.problem.${problem}` as const));
   const author = createdBy && t('onCall.author', { name: createdBy });
   const note = [comment, author].filter((text) => text !== '').join(' · ');
   return (
     <>
       <div>
         <OverrideSummary of={of} />
-        {problem && (
-          <div className="bad">
-            {t(`onCall.problem.${problem}`, { name: visibleText(of.schedule) })}
-          </div>
-        )}
+        {key && <div className="bad">{visibleText(t(key, { name, member, replaces }))}</div>}
         {note !== '' && <div className="soft">{visibleText(note)}</div>}
       </div>
       <div className="actions">
@@ -100,16 +105,12 @@ function CancelDialog({ schedule, of }: RowProps): ReactElement {
   const t = useT();
   const type = typeOf({ schedule, of });
   const opened = { ...of, hasEnded: false };
-  const select = (data: SchedulesResponse): typeof opened => {
-    const found = findOverride(data, of);
-    return { ...(found ?? of), hasEnded: found === undefined };
-  };
-  const source = { query: useSchedules(), select };
-  const editor = useEdit({
-    opened,
-    source,
-    dependsOn: ['member', 'replaces', 'startsAt', 'endsAt'],
+  const select = (data: SchedulesResponse): typeof opened => ({
+    ...(findOverride(data, of) ?? of),
+    hasEnded: false,
   });
+  const dependsOn = ['member', 'replaces', 'startsAt', 'endsAt'] as const;
+  const editor = useEdit({ opened, source: { query: useSchedules(), select }, dependsOn });
   const change = { kind: 'cancellation', schedule: of.schedule, id: of.swap ?? of.id } as const;
   return (
     <ChangeDialog
@@ -120,9 +121,9 @@ function CancelDialog({ schedule, of }: RowProps): ReactElement {
         name: visibleText(`${of.member} (${of.schedule})`),
       })}
       change={change}
-      latest={() => editor.latest().then(() => [change, ''])}
+      save={(submit) => editor.latest().then(() => submit(change))}
     >
-      <EditQuestion of={editor} ended={t('onCall.ended')} />
+      <EditQuestion of={editor} />
       <p className="dialog-text">
         <OverrideSummary of={editor.current} />
       </p>

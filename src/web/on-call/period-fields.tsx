@@ -25,39 +25,29 @@ export function periodRequest(
   };
 }
 
-export function PeriodFields({
-  period,
-  onChange,
-}: {
+interface FieldsProps {
   readonly period: DraftPeriod;
   readonly onChange: (change: Partial<DraftPeriod>) => void;
-}): ReactElement {
+}
+
+export function PeriodFields(props: FieldsProps): ReactElement {
   const t = useT();
   return (
     <>
-      <TimeField
-        label={t('when.starts')}
-        atMs={period.startsAtMs}
-        onChange={(startsAtMs) => onChange({ startsAtMs })}
-      />
-      <TimeField
-        label={t('when.ends')}
-        atMs={period.endsAtMs}
-        onChange={(endsAtMs) => onChange({ endsAtMs })}
-      />
+      <TimeField {...props} name="startsAtMs" label={t('when.starts')} />
+      <TimeField {...props} name="endsAtMs" label={t('when.ends')} />
     </>
   );
 }
 
-interface TimeProps {
+interface TimeProps extends FieldsProps {
+  readonly name: keyof DraftPeriod;
   readonly label: string;
-  readonly atMs: number;
-  readonly onChange: (atMs: number) => void;
 }
 
-function TimeField({ label, atMs, onChange }: TimeProps): ReactElement {
+function TimeField({ period, name, label, onChange }: TimeProps): ReactElement {
   const { zone } = usePreferences();
-  const [parts, setTyped] = useTypedParts(atMs);
+  const [parts, setTyped] = useTypedParts(period[name]);
   return (
     <DateTimeField
       label={label}
@@ -67,7 +57,7 @@ function TimeField({ label, atMs, onChange }: TimeProps): ReactElement {
         const typed = { ...parts, [part]: value };
         const ms = parseParts(typed, zone) ?? NaN;
         setTyped(typed, ms);
-        onChange(ms);
+        onChange({ [name]: ms });
       }}
     />
   );

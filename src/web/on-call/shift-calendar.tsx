@@ -9,7 +9,7 @@ import { CHECK_STYLES } from './check-status.tsx';
 import { useConflictTitle } from './conflict-warning.tsx';
 import { usePersonColor } from './person.tsx';
 import { usePeriodText } from './use-period-text.ts';
-import { backupDuties, type BackupDuty, placeInWeek, type Week, weeksFrom } from './weeks.ts';
+import { backupDuties, type Period, placeInWeek, type Week, weeksFrom } from './weeks.ts';
 import './shift-calendar.css';
 
 interface CalendarProps {
@@ -33,8 +33,9 @@ export function ShiftCalendar({
   const nowMs = Date.parse(shifts[0]?.startsAt ?? '');
   const weeks = weeksFrom(nowMs, weekCount, usePreferences());
   const backups = backupDuties(shifts);
+  const titleOf = useConflictTitle();
   const isTall = (week: Week): boolean =>
-    [backups, conflicts].every((all) => all.some((each) => placeInWeek(week, each) !== undefined));
+    [backups, conflicts].every((all) => within<Period>(week, all).length > 0);
   const format = (date: string, options: Intl.DateTimeFormatOptions): string =>
     new Date(date).toLocaleDateString(locale, { ...options, timeZone: 'UTC' });
   return (
@@ -55,31 +56,33 @@ export function ShiftCalendar({
               </span>
             </div>
           ))}
-          {shifts
-            .filter((shift) => placeInWeek(week, shift) !== undefined)
-            .map((shift, index) => (
-              <ShiftBar
-                key={index}
-                week={week}
-                shift={shift}
-                isCurrent={shift === shifts[0]}
-                onSelect={onSelect}
-              />
-            ))}
-          {backups
-            .filter((duty) => placeInWeek(week, duty) !== undefined)
-            .map((duty, index) => (
-              <BackupBar key={index} week={week} duty={duty} />
-            ))}
-          {conflicts
-            .filter((conflict) => placeInWeek(week, conflict) !== undefined)
-            .map((conflict, index) => (
-              <ConflictBar key={index} week={week} conflict={conflict} />
-            ))}
+          {within(week, shifts).map((shift, index) => (
+            <ShiftBar
+              key={index}
+              week={week}
+              shift={shift}
+              isCurrent={shift === shifts[0]}
+              onSelect={onSelect}
+            />
+          ))}
+          {within(week, backups).map((duty, index) => (
+            <ThinBar key={index} week={week} period={duty} member={duty.member}>
+              {visibleText(duty.member)}
+            </ThinBar>
+          ))}
+          {within(week, conflicts).map((conflict, index) => (
+            <ThinBar key={index} week={week} period={conflict}>
+              {titleOf(conflict)}
+            </ThinBar>
+          ))}
         </div>
       ))}
     </div>
   );
+}
+
+function within<T extends Period>(week: Week, periods: readonly T[]): readonly T[] {
+  return periods.filter((each) => placeInWeek(week, each) !== undefined);
 }
 
 interface BarProps extends Pick<CalendarProps, 'onSelect'> {
@@ -128,52 +131,27 @@ function ShiftBar({ week, shift, isCurrent, onSelect }: BarProps): ReactElement 
   );
 }
 
-/** Hidden from screen readers, because the dialog of each shift names its backup. */
-function BackupBar({
-  week,
-  duty,
-}: {
+interface ThinBarProps {
   readonly week: Week;
-  readonly duty: BackupDuty;
-}): ReactElement {
-  const t = useT();
-  const periodText = usePeriodText();
-  const name = visibleText(duty.member);
-  return (
-    <div
-      className="backup-bar person-color"
-      style={{ ...usePersonColor(duty.member), ...placeInWeek(week, duty) }}
-      title={`${t('onCall.backup')}: ${name}, ${periodText(duty)}`}
-      aria-hidden
-    >
-      <span>
-        <small>{t('onCall.backup')} </small>
-        {name}
-      </span>
-    </div>
-  );
+  readonly period: Period;
+  /** The backup. Undefined for a conflict. */
+  readonly member?: string;
+  readonly children: string;
 }
 
-/** Hidden from screen readers, because the page lists the conflicts. */
-function ConflictBar({
-  week,
-  conflict,
-}: {
-  readonly week: Week;
-  readonly conflict: ScheduleConflict;
-}): ReactElement {
-  const t = useT();
-  const periodText = usePeriodText();
-  const titleOf = useConflictTitle();
+/** Hidden from screen readers, because the dialog of each shift names its backup, and the page lists the conflicts. */
+function ThinBar({ week, period, member, children: text }: ThinBarProps): ReactElement {
+  const isConflict = member === undefined;
+  const label = useT()(isConflict ? 'onCall.conflict' : 'onCall.backup');
   return (
     <div
-      className="backup-bar conflict-bar"
-      style={placeInWeek(week, conflict)}
-      title={`${titleOf(conflict)}, ${periodText(conflict)}`}
+      className={`backup-bar ${isConflict ? 'conflict-bar' : 'person-color'}`}
+      style={{ ...usePersonColor(member), ...placeInWeek(week, period) }}
+      title={`${isConflict ? '' : `${label}: `}${text}, ${usePeriodText()(period)}`}
       aria-hidden
     >
       <span>
-        {t('onCall.conflict')} <small>{titleOf(conflict)}</small>
+        {isConflict ? label : <small>{label}</small>} {isConflict ? <small>{text}</small> : text}
       </span>
     </div>
   );

@@ -7,6 +7,7 @@ import { useShifts } from '../queries/schedules.ts';
 import { StableList } from '../ui/list/stable-list.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { useShowDialog } from './override-button.tsx';
+import { Person } from './person.tsx';
 import { ShiftCalendar } from './shift-calendar.tsx';
 import { ShiftDetails, ShiftDialog } from './shift-details.tsx';
 import { usePeriodText } from './use-period-text.ts';
@@ -30,6 +31,7 @@ export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement 
     (shift) => member === undefined || member === (shift.member ?? shift.unreachable),
   );
   const { conflicts = [] } = data;
+  const names = [...new Set(shifts.flatMap((shift) => shift.member ?? []))];
   return (
     <>
       {isList && shifts.length === 0 && <p className="soft">{t('onCall.noShifts')}</p>}
@@ -55,6 +57,13 @@ export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement 
       )}
       {member === undefined ? (
         <div className="schedule-foot soft">
+          {!isList && (
+            <span className="shift-legend">
+              {names.map((name) => (
+                <Person key={name} name={name} />
+              ))}
+            </span>
+          )}
           <span>{!isList && t('onCall.selectShift')}</span>
           <button type="button" className="text-button" onClick={() => setLong(!isLong)}>
             {t(isLong ? 'onCall.fewerWeeks' : 'onCall.moreWeeks')}

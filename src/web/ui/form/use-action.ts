@@ -1,7 +1,10 @@
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { useId } from 'react';
 import { ApiError } from '../../base/http.ts';
-import { useT } from '../../i18n/i18n.tsx';
+import { usePreferences } from '../../base/preferences.ts';
+import { visibleText } from '../../base/safe-link.ts';
+import { formatDayAndTime } from '../../base/time.ts';
+import { useLanguage, useT } from '../../i18n/i18n.tsx';
 import { showToast } from '../../shell/toasts.tsx';
 
 /** Makes a change on the server. May resolve to the text of a toast. */
@@ -23,11 +26,17 @@ export function useActionMutation(
   });
 }
 
-/** Replaces the browser's own words for a missing response, such as "Failed to fetch". */
+/** In the page's language and time zone. Replaces the browser's words for a missing response, such as "Failed to fetch". */
 export function useErrorText(): (error: Error) => string {
-  const t = useT();
-  return (error) =>
-    error instanceof ApiError && error.status === 0 ? t('form.noResponse') : error.message;
+  const [t, language, { zone }] = [useT(), useLanguage(), usePreferences()];
+  return (error) => {
+    if (!(error instanceof ApiError)) return error.message;
+    if (error.reason === undefined)
+      return error.status === 0 ? t('form.noResponse') : error.message;
+    const { type, name = '', other = '', at, n = 0 } = error.reason;
+    const time = at === undefined ? '' : formatDayAndTime(at, language, zone);
+    return visibleText(t(`rejected.${type}`, { name, other, time, n }));
+  };
 }
 
 /** The click handler of a button that acts without a form. An error becomes a toast. */
