@@ -15,6 +15,7 @@ import { AccessControl } from './access-control.ts';
 import type { BasicUsers } from './basic-users.ts';
 import { type Identity, namedIdentity } from './identity.ts';
 import { NO_SECRETS, readAccessSecrets } from './secrets.ts';
+import { testSessionStore } from './testing/session-store.ts';
 
 const SENDER = '{ to: [anyone], role: sender }';
 const oidc = (issuer: string = 'https://id.example.org'): string =>
@@ -52,6 +53,7 @@ function start(
 ): AccessControl {
   const access = new AccessControl(
     basicUsers,
+    testSessionStore(clock).store,
     new ClusterConnection(undefined, undefined, openGossipAddress),
     stub<HttpClients>({
       create: () => {
@@ -187,8 +189,7 @@ describe('the name header of a proxy', () => {
 
 describe('a session', () => {
   const SSO = `access: { ${oidc()}, grants: [${SENDER}] }`;
-  const signIn = (identity: Identity): string =>
-    start(SSO).policy?.sso?.sessions.start(identity) ?? '';
+  const signIn = (identity: Identity): string => start(SSO).policy?.sessions.start(identity) ?? '';
 
   function userAt(replica: AccessControl, setCookie: string): string | undefined {
     const headers = { cookie: `other=1; ${setCookie.split(';')[0]}` };

@@ -5,7 +5,7 @@ import { type Identity, namedIdentity } from './identity.ts';
 import { networkFilter } from './networks.ts';
 import type { ProxyConfig } from './schema.ts';
 import type { AccessSecrets } from './secrets.ts';
-import type { Sessions } from './sessions.ts';
+import { ignoresBasicAuth, type Sessions } from './sessions.ts';
 
 /** `password`: the request uses basic authentication, which the caller must verify. */
 export type Authentication =
@@ -24,13 +24,9 @@ export class Authenticator {
   readonly #tokens = new Map<string, Identity>();
   readonly #proxy: ProxyConfig | undefined;
   readonly #isProxy: (address: string) => boolean;
-  readonly #sessions: Sessions | undefined;
+  readonly #sessions: Sessions;
 
-  constructor(
-    tokens: AccessSecrets['tokens'],
-    proxy: ProxyConfig | undefined,
-    sessions: Sessions | undefined,
-  ) {
+  constructor(tokens: AccessSecrets['tokens'], proxy: ProxyConfig | undefined, sessions: Sessions) {
     for (const [name, secrets] of tokens)
       for (const secret of secrets)
         this.#tokens.set(hash('sha256', secret.reveal()), namedIdentity('token', name));
@@ -43,8 +39,10 @@ export class Authenticator {
     const { authorization, cookie } = request.headers;
     const proxied = this.#fromProxy(request);
     if (proxied !== undefined) return proxied;
-    if (authorization) return this.#fromAuthorization(authorization);
-    const identity = this.#sessions?.read(cookie);
+    const isBasic = /^basic /i.test(authorization ?? '');
+    if (isBasic && !ignoresBasicAuth(cookie)) return { kind: 'password' };
+    if (authorization && !isBasic) return this.#fromBearer(authorization);
+    const identity = this.#sessions.read(cookie);
     return identity === undefined ? { kind: 'anonymous' } : { kind: 'identified', identity };
   }
 
@@ -72,9 +70,8 @@ export class Authenticator {
     return { kind: 'identified', identity: { kind: 'proxy', id, name, groups } };
   }
 
-  #fromAuthorization(header: string): Authentication {
+  #fromBearer(header: string): Authentication {
     const [, token] = /^bearer +(\S+)$/i.exec(header) ?? [];
-    if (token === undefined && /^basic /i.test(header)) return { kind: 'password' };
     const identity = token === undefined ? undefined : this.#tokens.get(hash('sha256', token));
     return identity === undefined
       ? { kind: 'invalid', problem: 'invalid bearer token' }

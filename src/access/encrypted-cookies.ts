@@ -11,9 +11,9 @@ const MAX_COOKIES_PER_NAME = 4;
 
 export interface CookieOptions {
   /** The first key encrypts; all of them decrypt. */
-  readonly keys: readonly Secret[];
-  /** `--web.external-url`, which decides the `Path` and `Secure` attributes. */
-  readonly externalUrl: string;
+  readonly keys: () => readonly Secret[];
+  /** The address of the web UI, which decides the `Path` and `Secure` attributes. */
+  readonly baseUrl: string;
   readonly clock: Pick<Clock, 'now'>;
   readonly random: Random;
 }
@@ -23,25 +23,33 @@ interface Envelope {
   readonly value: unknown;
 }
 
+interface DecryptedCookie extends Envelope {
+  /** The encrypted value. No other text decrypts to the same cookie. */
+  readonly token: string;
+}
+
 /** Authenticated, expiring cookies that every replica with the same keys can read. */
 export class EncryptedCookies {
   readonly #options: CookieOptions;
-  readonly #keys: readonly Uint8Array[];
   readonly #attributes: string;
 
   constructor(options: CookieOptions) {
     this.#options = options;
-    this.#keys = options.keys.map((key) => hash('sha256', key.reveal(), 'buffer'));
-    const url = URL.parse(options.externalUrl);
-    const path = url?.pathname.replace(/\/+$/, '') || '/';
+    const url = URL.parse(options.baseUrl);
+    const path = url?.pathname.replace(/\/+$/, '').replaceAll(';', '%3B') || '/';
     const secure = url?.protocol === 'https:' ? '; Secure' : '';
     this.#attributes = `Path=${path}; HttpOnly; SameSite=Lax${secure}`;
+  }
+
+  /** For a browser that reaches the web UI at another address, such as a forwarded port. */
+  at(baseUrl: string | undefined): EncryptedCookies {
+    return baseUrl === undefined ? this : new EncryptedCookies({ ...this.#options, baseUrl });
   }
 
   /** Returns a `Set-Cookie` value, or undefined if the cookie is too large for browsers. */
   write(name: string, value: unknown, lifetimeMs: number): string | undefined {
     const { clock, random } = this.#options;
-    const [key] = this.#keys;
+    const [key] = this.#keys();
     if (key === undefined) throw new Error('no session key is loaded');
     const envelope: Envelope = { expiresAtMs: clock.now() + lifetimeMs, value };
     const sealed = seal(key, Buffer.from(JSON.stringify(envelope)), random, purposeOf(name));
@@ -55,27 +63,29 @@ export class EncryptedCookies {
     return `${name}=; Max-Age=0; ${this.#attributes}`;
   }
 
-  /** Reads a cookie from a `Cookie` header. Undefined if it is absent, expired or modified. */
-  read(name: string, header: string | undefined): unknown {
-    // Another instance on the same host may have set the same name for a different path.
-    const candidates = (header ?? '')
-      .split(';')
-      .map((cookie) => cookie.trim())
-      .filter((cookie) => cookie.startsWith(`${name}=`))
-      .slice(0, MAX_COOKIES_PER_NAME);
-    for (const cookie of candidates) {
-      const envelope = this.#decrypt(name, cookie.slice(name.length + 1));
-      if (envelope !== undefined && this.#options.clock.now() < envelope.expiresAtMs)
-        return envelope.value;
-    }
-    return undefined;
+  /** Returns a `Set-Cookie` value for a cookie without content, which lasts until the browser is closed. */
+  flag(name: string): string {
+    return `${name}=1; ${this.#attributes}`;
+  }
+
+  /** Reads the cookies of one name, which differ in their path, from a `Cookie` header. Omits expired and modified ones. */
+  read(name: string, header: string | undefined): readonly DecryptedCookie[] {
+    const nowMs = this.#options.clock.now();
+    return cookieValues(name, header).flatMap((token) => {
+      const envelope = this.#decrypt(name, token);
+      return envelope !== undefined && nowMs < envelope.expiresAtMs ? [{ ...envelope, token }] : [];
+    });
+  }
+
+  #keys(): readonly Uint8Array[] {
+    return this.#options.keys().map((key) => hash('sha256', key.reveal(), 'buffer'));
   }
 
   #decrypt(name: string, text: string): Envelope | undefined {
     const sealed = Buffer.from(text, 'base64url');
     // The decoder skips invalid characters, which would let a modified value through.
     if (sealed.toString('base64url') !== text) return undefined;
-    for (const key of this.#keys) {
+    for (const key of this.#keys()) {
       try {
         return JSON.parse(Buffer.from(unseal(key, sealed, purposeOf(name))).toString()) as Envelope;
       } catch {
@@ -84,6 +94,15 @@ export class EncryptedCookies {
     }
     return undefined;
   }
+}
+
+export function cookieValues(name: string, header: string | undefined): readonly string[] {
+  return (header ?? '')
+    .split(';')
+    .map((cookie) => cookie.trim())
+    .filter((cookie) => cookie.startsWith(`${name}=`))
+    .slice(0, MAX_COOKIES_PER_NAME)
+    .map((cookie) => cookie.slice(name.length + 1));
 }
 
 /** Binds a value to its cookie name, so that one cookie cannot be replayed as another. */

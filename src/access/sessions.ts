@@ -1,54 +1,98 @@
 import { hash } from 'node:crypto';
+import { DAY_MS } from '../base/duration.ts';
 import type { BasicUsers } from './basic-users.ts';
-import type { EncryptedCookies } from './encrypted-cookies.ts';
-import type { Identity } from './identity.ts';
+import { cookieValues, type EncryptedCookies } from './encrypted-cookies.ts';
+import { type Identity, namedIdentity, subjectOf } from './identity.ts';
 import type { OidcConfig } from './schema.ts';
+import type { SessionReference, SessionStore } from './session-store.ts';
 
 const COOKIE = 'tocsin_session';
+/** Like the basic credentials that a browser has cached, it lasts until the browser is closed. */
+const IGNORE_BASIC_COOKIE = 'tocsin_ignore_basic';
+/** Without OIDC. Longer than with it, because removing a password user ends their sessions immediately. */
+const PASSWORD_SESSION_MS = 7 * DAY_MS;
 
 interface Session extends Identity {
   /** Identifies what verified the user. The session ends when that changes. */
   readonly authority: string;
 }
 
-/** Stateless sessions: the cookie holds the identity, and grants are evaluated for each request. */
+export interface SessionsOptions {
+  readonly cookies: EncryptedCookies;
+  /** Without it, the store generates the keys of `cookies`. */
+  readonly oidc: Pick<OidcConfig, 'issuer' | 'sessionMs'> | undefined;
+  readonly users: BasicUsers;
+  readonly store: SessionStore;
+}
+
+/**
+ * Whether the browser has used the sign-in form or signed out. A server cannot make it forget cached basic credentials,
+ * which would otherwise sign the previous user in again.
+ */
+export function ignoresBasicAuth(cookieHeader: string | undefined): boolean {
+  return cookieValues(IGNORE_BASIC_COOKIE, cookieHeader).length > 0;
+}
+
+/**
+ * The cookie holds the identity, and grants are evaluated for each request. Methods return `Set-Cookie` values, which
+ * apply to the web UI at `baseUrl`, or else at `--web.external-url`.
+ */
 export class Sessions {
-  readonly #cookies: EncryptedCookies;
-  readonly #config: OidcConfig;
-  readonly #users: BasicUsers;
+  readonly #options: SessionsOptions;
+  readonly #lifetimeMs: number;
 
-  constructor(cookies: EncryptedCookies, config: OidcConfig, users: BasicUsers) {
-    this.#cookies = cookies;
-    this.#config = config;
-    this.#users = users;
+  constructor(options: SessionsOptions) {
+    this.#options = options;
+    this.#lifetimeMs = options.oidc?.sessionMs ?? PASSWORD_SESSION_MS;
   }
 
-  /** Returns a `Set-Cookie` value, or undefined if the identity does not fit in a cookie. */
-  start(identity: Identity): string | undefined {
+  /** Undefined if the identity does not fit in a cookie. */
+  start(identity: Identity, baseUrl?: string): string | undefined {
     const session = { ...identity, authority: this.#authorityOf(identity) };
-    return this.#cookies.write(COOKIE, session, this.#config.sessionMs);
+    return this.#options.cookies.at(baseUrl).write(COOKIE, session, this.#lifetimeMs);
   }
 
-  /** Returns a `Set-Cookie` value. */
-  end(): string {
-    return this.#cookies.clear(COOKIE);
+  /** Call it once the user's password is verified. */
+  async startForPassword(user: string, baseUrl?: string): Promise<readonly string[]> {
+    const { cookies, oidc, store } = this.#options;
+    if (oidc === undefined) await store.ensureKey(this.#lifetimeMs);
+    const cookie = this.start(namedIdentity('basic', user), baseUrl);
+    return cookie === undefined ? [] : [cookie, cookies.at(baseUrl).flag(IGNORE_BASIC_COOKIE)];
+  }
+
+  /** Revokes every session of the request: a browser may have one for each path. */
+  async end(cookieHeader: string | undefined, baseUrl?: string): Promise<readonly string[]> {
+    const { store } = this.#options;
+    await Promise.all(this.#unrevoked(cookieHeader).map((each) => store.revoke(each)));
+    const cookies = this.#options.cookies.at(baseUrl);
+    return [cookies.clear(COOKIE), cookies.flag(IGNORE_BASIC_COOKIE)];
   }
 
   /** Undefined without a valid session. */
   read(cookieHeader: string | undefined): Identity | undefined {
-    const session = this.#cookies.read(COOKIE, cookieHeader) as Session | undefined;
-    if (session === undefined) return undefined;
-    const { authority, ...identity } = session;
-    const current = this.#authorityOf(identity);
-    return current !== undefined && current === authority
-      ? { ...identity, isSession: true }
-      : undefined;
+    for (const { session } of this.#unrevoked(cookieHeader)) {
+      const { authority, ...identity } = session;
+      const current = this.#authorityOf(identity);
+      if (current !== undefined && current === authority) return { ...identity, isSession: true };
+    }
+    return undefined;
+  }
+
+  #unrevoked(cookieHeader: string | undefined): (SessionReference & { session: Session })[] {
+    const { cookies, store } = this.#options;
+    return cookies
+      .read(COOKIE, cookieHeader)
+      .map(({ value, token, expiresAtMs }) => {
+        const session = value as Session;
+        return { session, subject: subjectOf(session), token, expiresAtMs };
+      })
+      .filter((each) => !store.isRevoked(each));
   }
 
   /** The issuer, or a digest of the password hash: deleting a user or changing the password ends their sessions. */
   #authorityOf({ kind, id }: Identity): string | undefined {
-    if (kind === 'oidc') return this.#config.issuer;
-    const passwordHash = this.#users.hashes().get(id);
+    if (kind === 'oidc') return this.#options.oidc?.issuer;
+    const passwordHash = this.#options.users.hashes().get(id);
     return passwordHash && hash('sha256', passwordHash.reveal(), 'base64url');
   }
 }

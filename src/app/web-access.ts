@@ -1,12 +1,10 @@
-import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path/posix';
 import { AccessControl } from '../access/access-control.ts';
-import { BcryptVerifier } from '../api/web-auth/bcrypt-verifier.ts';
 import { CorsPolicy } from '../api/http/cors.ts';
 import { RouteTable } from '../api/http/route-table.ts';
 import { WebAuth } from '../api/web-auth/web-auth.ts';
 import { Rejections } from '../api/web-auth/rejections.ts';
-import { PasswordCheck } from '../api/web-auth/password-check.ts';
+import { Passwords } from '../api/web-auth/passwords.ts';
 import { WebConfigFile } from '../api/web-auth/web-config-file.ts';
 import { NodeWebFiles } from '../base/node/web-files.ts';
 import { requestToken } from '../alerts/sources/request-token.ts';
@@ -50,11 +48,7 @@ export function webAccess(app: Application, file: WebConfigFile, options: Option
   const auth = new WebAuth({
     routePrefix: options.routePrefix,
     settings: () => file.current.config,
-    passwords: new PasswordCheck({
-      verifier: new BcryptVerifier(),
-      clock,
-      secret: randomBytes(32),
-    }),
+    passwords: app.get(Passwords),
     users: app.get(AuthenticatedUsers),
     access,
     sourceOf: (path, { headers, url = '' }) =>

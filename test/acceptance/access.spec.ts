@@ -123,6 +123,7 @@ describe('every route', () => {
       'GET /-/healthy',
       'GET /-/ready',
       'GET /-/login',
+      'POST /-/login',
       'GET /-/callback',
       'POST /-/logout',
       'GET /sign-in',

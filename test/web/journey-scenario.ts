@@ -2,14 +2,18 @@
 // a directory.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { AccessFiles, clientOf } from '../support/access.ts';
 import { getJson } from '../support/http.ts';
 import { reportResult } from '../support/namespaces.ts';
+import { startServer, tocsinProgram } from '../support/servers.ts';
 import { type Engine, WebDriverSession } from './webdriver.ts';
 import { World } from './world.ts';
 
 export interface Outcome {
   readonly silences: unknown;
   readonly acknowledgements: unknown;
+  /** The status of a request with the session cookie, before and after the sign-out. */
+  readonly sessionStatuses: readonly number[];
 }
 
 const TIMEOUT_MS = 60_000;
@@ -92,6 +96,34 @@ async function followLink(browser: WebDriverSession, world: World): Promise<void
   await browser.waitForText('.done', 'Acknowledged');
 }
 
+/** Signs out of a wall display's cached password, and then in and out with the form. */
+async function signInAndOut(browser: WebDriverSession): Promise<number[]> {
+  const files = new AccessFiles("access: { grants: [{ to: ['basic:emergency'], role: admin }] }");
+  const { url } = await startServer({
+    program: tocsinProgram(),
+    config: 'route: { receiver: r }\nreceivers: [{ name: r }]',
+    flags: files.flags,
+    readyMs: TIMEOUT_MS,
+  });
+  const signOut = async (): Promise<void> => {
+    await browser.click('[aria-label="Account: emergency"]');
+    await browser.click('.account button');
+    await browser.waitForText('.sign-in', 'User name');
+  };
+  await browser.open(`${url.replace('//', '//emergency:secret@')}/`);
+  await signOut();
+  await browser.open(`${url}/#/status`);
+  await type(browser, '[name=username]', `emergency${TAB}secret${ENTER}`);
+  await browser.waitForText('main h1', 'Status');
+  const { value } = (await browser.command('GET', 'cookie/tocsin_session')) as { value: string };
+  const session = clientOf(url, { cookie: `tocsin_session=${value}` });
+  const before = await session('GET', '/api/v2/alerts');
+  await signOut();
+  const after = await session('GET', '/api/v2/alerts');
+  files.remove();
+  return [before.status, after.status];
+}
+
 await reportResult(async (): Promise<Outcome> => {
   const extensions = join(directory, 'extensions.yml');
   writeFileSync(join(directory, 'link.key'), 'k'.repeat(32));
@@ -114,6 +146,7 @@ await reportResult(async (): Promise<Outcome> => {
   await acknowledge(browser, world);
   await followLink(browser, world);
   return {
+    sessionStatuses: await signInAndOut(browser),
     silences: await getJson(`${world.server.url}/api/v2/silences`),
     acknowledgements: await getJson(`${world.server.url}/api/ext/v1/acknowledgements`),
   };

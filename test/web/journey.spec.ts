@@ -16,7 +16,7 @@ const PROGRAMS = [
 for (const [engine, programs] of PROGRAMS)
   describeWithProgram(`the web UI in ${engine}`, programs, browserPath(engine), () => {
     it(
-      'lists alerts, schedules a silence, and acknowledges from the list and from a link',
+      'lists alerts, schedules a silence, acknowledges from the list and from a link, and signs in and out',
       async () => {
         // Removed out here, because the browser writes to it until its namespace ends.
         using directory = mkdtempDisposableSync(join(tmpdir(), 'tocsin-journey-'));
@@ -31,6 +31,7 @@ for (const [engine, programs] of PROGRAMS)
             createdBy: 'grace',
           },
         ]);
+        expect(outcome.sessionStatuses).toEqual([200, 401]);
         expect(outcome.acknowledgements).toMatchObject({
           acknowledgements: [
             { by: 'grace', page: [{ labels: { alertname: 'DiskFull' } }] },

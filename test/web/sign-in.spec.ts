@@ -60,6 +60,12 @@ async function signIn(page: Page, account: keyof typeof ACCOUNTS): Promise<void>
   await page.getByRole('link', { name: account }).click();
 }
 
+async function submitPassword(page: Page): Promise<void> {
+  await page.getByLabel('User name').fill(EMERGENCY.username);
+  await page.getByLabel('Password').fill(EMERGENCY.password);
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+}
+
 const untilSignedIn = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name: `Account: ${name}` }).waitFor();
 
@@ -140,10 +146,16 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
       .getByRole('button', { name: /^Expire/ })
       .click();
     await page.getByRole('link', { name: 'Recreate' }).waitFor();
+    const [session] = (await page.context().cookies(url)).filter(
+      ({ name }) => name === 'tocsin_session',
+    );
+    const replay = clientOf(url, { cookie: `tocsin_session=${session?.value}` });
+    expect((await replay('GET', '/api/v2/alerts')).status).toBe(200);
     await page.getByRole('button', { name: /^Account/ }).click();
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByRole('heading', { name: 'Sign in' }).waitFor();
     expect(await statusIn(page)).toBe(401);
+    expect((await replay('GET', '/api/v2/alerts')).status).toBe(401);
   });
 
   it('keep sessions and the emergency password working while the provider is down', async () => {
@@ -154,10 +166,11 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
     try {
       await configure(oidcOf(provider.issuer, '1h'));
       expect(await statusIn(signedIn)).toBe(200);
-      const page = await open(`${url}/#/status`, { user: EMERGENCY });
+      const page = await open(`${url}/#/status`, { dark: true });
       await page.getByRole('link', { name: 'Sign in with SSO' }).click();
       await page.getByText('The identity provider is unavailable').waitFor();
       await page.getByRole('link', { name: 'Sign in with a password' }).click();
+      await submitPassword(page);
       await untilSignedIn(page, 'emergency');
       expect(page.url()).toBe(`${url}/#/status`);
     } finally {
@@ -167,6 +180,17 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
 
   // The remaining behaviour does not depend on the prefix.
   if (prefix === '') return;
+
+  it('ask for the password after a sign-out, although the browser has cached it', async () => {
+    const page = await open(`${url}/-/login?with=password`, { user: EMERGENCY });
+    await page.getByRole('button', { name: 'Account: emergency' }).click();
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Sign in with a password' }).click();
+    await page.getByLabel('User name').waitFor();
+    await page.goto(`${url}/-/login?with=password`);
+    await submitPassword(page);
+    await untilSignedIn(page, 'emergency');
+  });
 
   it('give no access for an altered cookie or a proxy header from an untrusted address', async () => {
     const page = await open(`${url}/`);
@@ -292,8 +316,8 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
 
   it('sign in with a password without OIDC', async () => {
     await configure('');
-    const page = await open(`${url}/#/status`, { user: EMERGENCY, dark: true });
-    await page.getByRole('link', { name: 'Sign in with a password' }).click();
+    const page = await open(`${url}/#/status`, { dark: true });
+    await submitPassword(page);
     await untilSignedIn(page, 'emergency');
   });
 });

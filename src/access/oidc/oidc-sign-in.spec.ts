@@ -13,6 +13,7 @@ import { AccessControl } from '../access-control.ts';
 import { NO_BASIC_USERS } from '../basic-users.ts';
 import type { Identity } from '../identity.ts';
 import { NO_SECRETS } from '../secrets.ts';
+import { testSessionStore } from '../testing/session-store.ts';
 import type { SignInFailure } from './oidc-sign-in.ts';
 import { FakeProvider, ISSUER, type ProviderResponses } from './testing/fake-provider.ts';
 
@@ -42,6 +43,7 @@ async function signIn(scenario: Scenario): Promise<Outcome> {
   const provider = new FakeProvider(scenario);
   const access = new AccessControl(
     NO_BASIC_USERS,
+    testSessionStore(clock).store,
     new ClusterConnection(),
     stub<HttpClients>({ create: () => provider }),
     stub<ChangeQueue>({ keep: () => undefined }),
@@ -74,7 +76,8 @@ async function signIn(scenario: Scenario): Promise<Outcome> {
   await clock.advance(delayMs);
   if (step.kind === 'redirect')
     step = await sso.signIn.finish(provider.authorize(step.url), step.cookies[0]);
-  const result = step.kind === 'failed' ? step.failure : sso.sessions.read(step.cookies[0]);
+  const result =
+    step.kind === 'failed' ? step.failure : access.policy?.sessions.read(step.cookies[0]);
   return {
     result,
     canView: typeof result === 'object' && access.permissionsOf(result)?.has('viewer') === true,

@@ -58,7 +58,7 @@ export class OidcSignIn {
     const cookie =
       cookies.write(name, attempt, ATTEMPT_MS) ??
       cookies.write(name, { ...attempt, next: '' }, ATTEMPT_MS);
-    const hasSignedOut = cookies.read(SIGNED_OUT_COOKIE, cookieHeader) !== undefined;
+    const hasSignedOut = cookies.read(SIGNED_OUT_COOKIE, cookieHeader).length > 0;
     try {
       const url = await client.authorizationUrl(attempt, hasSignedOut ? 'login' : undefined);
       return { kind: 'redirect', url, cookies: cookie === undefined ? [] : [cookie] };
@@ -75,7 +75,7 @@ export class OidcSignIn {
   async finish(query: string, cookieHeader: string | undefined): Promise<SignInStep> {
     const { client, cookies, logger } = this.#options;
     const name = cookieName(new URLSearchParams(query).get('state') ?? '');
-    const attempt = cookies.read(name, cookieHeader) as Attempt | undefined;
+    const attempt = cookies.read(name, cookieHeader)[0]?.value as Attempt | undefined;
     if (attempt === undefined) {
       logger.warn('OIDC sign-in failed', {
         err:
@@ -104,9 +104,8 @@ export class OidcSignIn {
    * sign-in asks the provider to authenticate the user again.
    */
   signOut(): readonly string[] {
-    const { cookies, sessions } = this.#options;
-    const signedOut = cookies.write(SIGNED_OUT_COOKIE, true, SIGNED_OUT_MS);
-    return [sessions.end(), ...(signedOut === undefined ? [] : [signedOut])];
+    const signedOut = this.#options.cookies.write(SIGNED_OUT_COOKIE, true, SIGNED_OUT_MS);
+    return signedOut === undefined ? [] : [signedOut];
   }
 
   /**

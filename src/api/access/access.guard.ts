@@ -4,6 +4,7 @@ import { AccessControl } from '../../access/access-control.ts';
 import { type Identity, subjectOf, withPersonName } from '../../access/identity.ts';
 import { logValue } from '../../access/log-value.ts';
 import { type Permissions, subjectsWithRole } from '../../access/permissions.ts';
+import { ignoresBasicAuth } from '../../access/sessions.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { ApiError } from '../http/api-error.ts';
 import { type EndpointOptions, rolesOf } from '../http/endpoint.ts';
@@ -70,7 +71,7 @@ export class AccessGuard implements CanActivate {
       throw reject(403, `permission denied: ${subjectOf(identity)} needs ${needed}`, expected);
     void http
       .getResponse<FastifyReply>()
-      .header('www-authenticate', this.#challenge(endpoint, url));
+      .header('www-authenticate', this.#challenge(endpoint, url, request));
     throw reject(
       401,
       `authentication required: sign in or send credentials with ${needed}`,
@@ -79,9 +80,13 @@ export class AccessGuard implements CanActivate {
   }
 
   /** A Basic challenge opens the browser's password dialog, which must not cover the web UI's sign-in page. */
-  #challenge({ access }: EndpointOptions, url: string): string {
+  #challenge({ access }: EndpointOptions, url: string, { headers }: FastifyRequest): string {
+    if (access === 'source') return BASIC_CHALLENGE;
     const usesPasswords = this.access.hasPasswords && this.access.policy?.sso === undefined;
-    return access === 'source' || (usesPasswords && !url.includes(`${EXT_PREFIX}/`))
+    const isFromWebUi =
+      url.includes(`${EXT_PREFIX}/`) ||
+      (headers.referer !== undefined && headers.accept === 'application/json');
+    return usesPasswords && !isFromWebUi && !ignoresBasicAuth(headers.cookie)
       ? BASIC_CHALLENGE
       : BEARER_CHALLENGE;
   }

@@ -12,7 +12,7 @@ export function pageAccess(
   const user = identity && {
     name: identity.name,
     subject: subjectOf(identity),
-    canSignOut: identity.isSession === true,
+    canSignOut: identity.isSession === true || identity.kind === 'basic',
   };
   return {
     canView: permissions.has('viewer'),

@@ -3,7 +3,7 @@ import { htmlDocument } from '../ack/layout.ts';
 import { type Markup, markup } from '../ack/markup.ts';
 import type { Language } from '../ack/texts.ts';
 
-export type SignInError = SignInFailure | 'passwordRequired';
+type SignInError = SignInFailure | 'passwordRequired';
 
 export const FAILURE_STATUS: Readonly<Record<SignInError, number>> = {
   unavailable: 503,
@@ -42,21 +42,27 @@ const TEXTS: Readonly<Record<Language, Texts>> = {
 export interface SignInErrorView {
   readonly language: Language;
   readonly error: SignInError;
-  /** Relative to the current request, with a query string. */
-  readonly loginUrl: string;
+  /** The web UI, relative to the current request. */
+  readonly root: string;
+  /** The URL fragment to return to. */
+  readonly next: string;
   readonly hasOidc: boolean;
   readonly hasPasswords: boolean;
 }
 
+export function passwordFormUrl(root: string, next: string): string {
+  return `${root}?with=password${next}`;
+}
+
 /** Rendered on the server, so that the response has an error status and needs no script. */
 export function signInErrorPage(view: SignInErrorView): string {
-  const { language, error, loginUrl, hasOidc, hasPasswords } = view;
+  const { language, error, root, next, hasOidc, hasPasswords } = view;
   const texts = TEXTS[language];
   const link = (href: string, text: string): Markup =>
     markup`<p><a href="${href}">${text}</a></p>\n`;
   const links = [
-    ...(hasOidc ? [link(loginUrl, texts.withOidc)] : []),
-    ...(hasPasswords ? [link(`${loginUrl}&with=password`, texts.withPassword)] : []),
+    ...(hasOidc ? [link(`${root}-/login?next=${encodeURIComponent(next)}`, texts.withOidc)] : []),
+    ...(hasPasswords ? [link(passwordFormUrl(root, next), texts.withPassword)] : []),
   ];
   const content = markup`<p class="error" role="alert">${texts[error]}</p>\n${links}`;
   return htmlDocument(language, texts.title, content);

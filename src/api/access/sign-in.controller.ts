@@ -1,30 +1,35 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { Controller, Get, Headers, HttpCode, Post, Query, Req, Res } from '@nestjs/common';
+import { Controller, Get, Headers, HttpCode, Query, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AccessControl } from '../../access/access-control.ts';
 import type { Identity } from '../../access/identity.ts';
 import type { SignInStep } from '../../access/oidc/oidc-sign-in.ts';
+import { ignoresBasicAuth } from '../../access/sessions.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { ACK_POLICY } from '../ack/style.ts';
 import { languageOf } from '../ack/texts.ts';
-import { IGNORED_BODY } from '../http/body-limits.ts';
 import { Endpoint, type Resolve } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';
 import { BASIC_CHALLENGE } from '../web-auth/basic-auth.ts';
 import type { Caller } from './caller.ts';
 import { CurrentCaller } from './current-caller.decorator.ts';
-import { FAILURE_STATUS, type SignInError, signInErrorPage } from './sign-in-page.ts';
+import {
+  FAILURE_STATUS,
+  passwordFormUrl,
+  signInErrorPage,
+  type SignInErrorView,
+} from './sign-in-page.ts';
 
 /** URLs of the sign-in flow carry one-time codes. */
 const HEADERS = { 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' };
 /** Keeps redirects within the header limits of reverse proxies. */
 const MAX_NEXT_LENGTH = 2000;
 
-const SIGN_IN_ENDPOINT = { role: 'public', access: 'sign-in' } as const;
-const hasAccess = (resolve: Resolve): boolean => resolve(AccessControl).policy !== undefined;
+export const SIGN_IN_ENDPOINT = { role: 'public', access: 'sign-in' } as const;
+export const hasAccess = (resolve: Resolve): boolean => resolve(AccessControl).policy !== undefined;
 const hasOidc = (resolve: Resolve): boolean => resolve(AccessControl).policy?.sso !== undefined;
 
-/** Sign-in for browsers. Redirects are relative, so that they work under any route prefix. */
+/** Sign-in with OIDC or basic authentication. Redirects are relative, so that they work under any route prefix. */
 @Controller()
 export class SignInController {
   constructor(
@@ -36,7 +41,7 @@ export class SignInController {
   @HttpCode(303)
   @Endpoint({
     ...SIGN_IN_ENDPOINT,
-    summary: 'Sign in with OIDC, or with a password if `with=password`',
+    summary: 'Sign in with OIDC, or with basic authentication if `with=password`',
     isEnabled: hasAccess,
   })
   async login(
@@ -46,13 +51,13 @@ export class SignInController {
     @Res() reply: FastifyReply,
   ): Promise<void> {
     const next = fragmentOf(query);
-    const sso = this.access.policy?.sso;
+    const { policy } = this.access;
     const user = passwordUser(caller);
-    if (sso === undefined) redirect(reply, `../sign-in?next=${encodeURIComponent(next)}`);
+    if (policy?.sso === undefined) redirect(reply, `../sign-in?next=${encodeURIComponent(next)}`);
     else if (query['with']?.[0] !== 'password')
-      this.#respond(headers, reply, await sso.signIn.start(next, headers.cookie));
-    else if (user === undefined) this.#fail(headers, reply, 'passwordRequired', next);
-    else redirect(reply, `../${next}`, [sso.sessions.start(user) ?? sso.sessions.end()]);
+      this.#respond(headers, reply, await policy.sso.signIn.start(next, headers.cookie));
+    else if (user === undefined) this.#challenge(headers, reply, '../', next);
+    else redirect(reply, `../${next}`, [policy.sessions.start(user) ?? []].flat());
   }
 
   /** Browsers resend a password only below the directory that asked for it, so this route is at the root. */
@@ -60,7 +65,7 @@ export class SignInController {
   @HttpCode(303)
   @Endpoint({
     ...SIGN_IN_ENDPOINT,
-    summary: 'Ask the browser for a password, if `access` is configured without OIDC',
+    summary: 'Open the web UI with basic authentication, if `access` is configured without OIDC',
     isEnabled: (resolve) => hasAccess(resolve) && !hasOidc(resolve),
   })
   requestPassword(
@@ -71,7 +76,7 @@ export class SignInController {
   ): void {
     const next = fragmentOf(query);
     if (passwordUser(caller) !== undefined) redirect(reply, `./${next}`);
-    else this.#fail(headers, reply, 'passwordRequired', next);
+    else this.#challenge(headers, reply, './', next);
   }
 
   @Get('-/callback')
@@ -87,36 +92,34 @@ export class SignInController {
     this.#respond(headers, reply, step ?? { kind: 'failed', next: '', failure: 'expired' });
   }
 
-  @Post('-/logout')
-  @HttpCode(204)
-  @Endpoint({
-    ...SIGN_IN_ENDPOINT,
-    summary: 'Sign out',
-    bodyLimits: IGNORED_BODY,
-    isEnabled: hasOidc,
-  })
-  logout(@Res({ passthrough: true }) reply: FastifyReply): void {
-    void reply.header('set-cookie', this.access.policy?.sso?.signIn.signOut() ?? []);
+  #challenge(headers: IncomingHttpHeaders, reply: FastifyReply, root: string, next: string): void {
+    if (ignoresBasicAuth(headers.cookie)) redirect(reply, passwordFormUrl(root, next));
+    else {
+      void reply.header('www-authenticate', BASIC_CHALLENGE);
+      this.#fail(headers, reply, { error: 'passwordRequired', root, next });
+    }
   }
 
   #respond(headers: IncomingHttpHeaders, reply: FastifyReply, step: SignInStep): void {
-    if (step.kind === 'failed') this.#fail(headers, reply, step.failure, step.next);
+    if (step.kind === 'failed')
+      this.#fail(headers, reply, { error: step.failure, root: '../', next: step.next });
     else redirect(reply, step.kind === 'redirect' ? step.url : `../${step.next}`, step.cookies);
   }
 
-  #fail(headers: IncomingHttpHeaders, reply: FastifyReply, error: SignInError, next: string): void {
-    const hasSso = this.access.policy?.sso !== undefined;
+  #fail(
+    headers: IncomingHttpHeaders,
+    reply: FastifyReply,
+    failure: Pick<SignInErrorView, 'error' | 'root' | 'next'>,
+  ): void {
     const page = signInErrorPage({
       language:
         this.config.current.extensions?.page?.language ?? languageOf(headers['accept-language']),
-      error,
-      loginUrl: `${hasSso ? 'login' : 'sign-in'}?next=${encodeURIComponent(next)}`,
-      hasOidc: hasSso,
+      ...failure,
+      hasOidc: this.access.policy?.sso !== undefined,
       hasPasswords: this.access.hasPasswords,
     });
-    if (error === 'passwordRequired') void reply.header('www-authenticate', BASIC_CHALLENGE);
     void reply
-      .code(FAILURE_STATUS[error])
+      .code(FAILURE_STATUS[failure.error])
       .headers({ ...HEADERS, 'content-security-policy': ACK_POLICY })
       .type('text/html; charset=utf-8')
       .send(page);

@@ -8,11 +8,11 @@ import { type CorsPolicy, isCorsPath, isPreflight } from '../http/cors.ts';
 import { originForm, pathWithin } from '../http/request-path.ts';
 import type { Resource, RouteTable } from '../http/route-table.ts';
 import { BASIC_CHALLENGE, BEARER_CHALLENGE, readBasicAuth } from './basic-auth.ts';
-import { decoyOf } from './bcrypt-hash.ts';
 import { uncertifiedReason } from './client-certificate.ts';
 import { isCrossSite, type TrustedOrigins } from './cross-site.ts';
 import type { RejectionReason } from './web-auth.metrics.ts';
-import type { CheckResult, Credentials, PasswordCheck } from './password-check.ts';
+import type { CheckResult } from './password-check.ts';
+import type { Passwords } from './passwords.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import type { Rejections } from './rejections.ts';
 import type { AuthenticatedUsers } from './authenticated-users.ts';
@@ -23,7 +23,7 @@ export interface WebAuthOptions {
   readonly routePrefix: string;
   /** Called for each request, because the file can be reloaded. */
   readonly settings: () => WebConfig;
-  readonly passwords: PasswordCheck;
+  readonly passwords: Passwords;
   readonly users: AuthenticatedUsers;
   readonly access: Pick<AccessControl, 'policy'>;
   /** The alert source at `path`, if the request carries its token. */
@@ -84,7 +84,6 @@ interface Exchange {
  */
 export class WebAuth {
   readonly #options: WebAuthOptions;
-  #users: { readonly of: WebConfig; readonly decoy: string } | undefined;
   #limiters: RateLimiters | undefined;
 
   constructor(options: WebAuthOptions) {
@@ -164,7 +163,7 @@ export class WebAuth {
     if (authentication.kind === 'identified') return authentication.identity;
     const basicAuth = readBasicAuth(request.headers.authorization);
     if (authentication.kind !== 'password' || basicAuth === undefined) return undefined;
-    const cached = this.#options.passwords.cached(this.#credentials(settings, basicAuth));
+    const cached = this.#options.passwords.cached(basicAuth);
     return cached?.kind === 'valid' ? namedIdentity('basic', basicAuth.user) : undefined;
   }
 
@@ -198,37 +197,23 @@ export class WebAuth {
       this.#reject(exchange, unauthorized);
       return;
     }
-    const credentials = this.#credentials(settings, basicAuth);
     const onResult = (result: CheckResult): void => {
       const rejection = rejectionOf(result, unauthorized);
       if (rejection === undefined) this.#admit(exchange, namedIdentity('basic', basicAuth.user));
       else this.#reject(exchange, rejection);
     };
-    const cached = passwords.cached(credentials);
+    const cached = passwords.cached(basicAuth);
     if (cached !== undefined) {
       onResult(cached);
       return;
     }
     passwords
-      .check(credentials, request.socket.remoteAddress ?? '')
+      .check(basicAuth, request.socket.remoteAddress)
       .then(onResult)
       .catch((error: unknown) => {
         logger.error('failed to verify password', { err: error });
         this.#reject(exchange, INTERNAL_ERROR);
       });
-  }
-
-  #credentials(
-    settings: WebConfig,
-    { user, password }: { readonly user: string; readonly password: string },
-  ): Credentials {
-    const hash = settings.users.get(user)?.reveal();
-    if (hash !== undefined) return { user, password, hash, exists: true };
-    if (this.#users?.of !== settings) {
-      const hashes = Array.from(settings.users.values(), (each) => each.reveal());
-      this.#users = { of: settings, decoy: decoyOf(hashes) };
-    }
-    return { user, password, hash: this.#users.decoy, exists: false };
   }
 
   #admit({ request, next }: Exchange, identity: Identity | undefined): void {

@@ -166,6 +166,8 @@ const SAMPLES: Readonly<Record<string, object>> = {
     changedAtMs: NOW_MS,
     expiresAtMs: END_MS,
   } satisfies Override,
+  'session-key': { id: '5f0d4c55', secret: '9d0e3f6a', expiresAtMs: END_MS },
+  'session-revocation': { id: '5f0d4c55.9d0e3f6a', expiresAtMs: END_MS },
   'override-retention': { atMs: NOW_MS, expiresAtMs: END_MS },
   'source-alert': {
     summary: {

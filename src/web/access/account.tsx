@@ -1,12 +1,15 @@
+import { useState } from 'react';
 import type { ReactElement } from 'react';
+import type { SignOutRequest } from '../../contract/sign-in.ts';
 import { useHash } from '../base/hash-route.ts';
-import { postJson } from '../base/http.ts';
+import { absoluteUrl, postJson } from '../base/http.ts';
 import { pageDefaults } from '../base/page-defaults.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { showToast } from '../shell/toasts.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Popup } from '../ui/popup.tsx';
+import { IS_PASSWORD_REQUESTED, PasswordForm } from './password-form.tsx';
 import { usePermissions } from './use-permissions.ts';
 import './access.css';
 
@@ -30,41 +33,49 @@ export function AccountMenu(): ReactElement | null {
           <strong>{name}</strong>
           <span className="soft">{t('access.roles', { roles: [...roles].join(', ') })}</span>
           {scopeText !== undefined && <span>{t('access.scope', { scope: scopeText })}</span>}
-          {me.user === undefined ? <SignInLinks /> : <SignOutButton />}
+          {me.user === undefined ? <SignInMethods /> : <SignOutButton />}
         </div>
       )}
     </Popup>
   );
 }
 
-/** One link for each way to sign in. Each returns to the current page. */
-export function SignInLinks(): ReactElement {
+/** Each way to sign in returns to the current page. */
+export function SignInMethods(): ReactElement {
   const t = useT();
   const next = encodeURIComponent(useHash());
   const methods = pageDefaults.access?.signInMethods ?? [];
+  const hasOidc = methods.includes('oidc');
+  const [hasForm, setHasForm] = useState(!hasOidc || IS_PASSWORD_REQUESTED);
   if (methods.length === 0) return <span className="soft">{t('access.noMethod')}</span>;
   return (
     <>
-      {methods.map((method, i) => (
-        <a
-          key={method}
-          className={i === 0 ? 'button button-primary' : 'button'}
-          href={`-/login?next=${next}${method === 'password' ? '&with=password' : ''}`}
-        >
-          {t(`access.signIn.${method}`)}
+      {hasOidc && (
+        <a className={hasForm ? 'button' : 'button button-primary'} href={`-/login?next=${next}`}>
+          {t('access.signIn.oidc')}
         </a>
-      ))}
+      )}
+      {methods.includes('password') &&
+        (hasForm ? (
+          <PasswordForm />
+        ) : (
+          <button type="button" className="button" onClick={() => setHasForm(true)}>
+            {t('access.signIn.password')}
+          </button>
+        ))}
     </>
   );
 }
 
-/** Renders nothing unless the user has a session that the server can end. */
+/** Renders nothing for a user of a proxy or a token, whom Tocsin cannot sign out. */
 export function SignOutButton(): ReactElement | null {
   const t = useT();
   if (pageDefaults.access?.user?.canSignOut !== true) return null;
+  const baseUrl = absoluteUrl('.');
   const signOut = (): void =>
-    void postJson('-/logout', {}).then(
-      () => window.location.reload(),
+    void postJson('-/logout', { baseUrl } satisfies SignOutRequest).then(
+      // Not a reload, because the page's URL may have a password.
+      () => window.location.replace(baseUrl),
       (error: unknown) => showToast('bad', error instanceof Error ? error.message : String(error)),
     );
   return (

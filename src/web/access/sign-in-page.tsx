@@ -1,25 +1,31 @@
 import { useEffect } from 'react';
 import type { ReactElement, ReactNode } from 'react';
+import { absoluteUrl } from '../base/http.ts';
 import { pageDefaults } from '../base/page-defaults.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useConnection } from '../queries/live.tsx';
 import { Logo } from '../shell/header.tsx';
 import { ToastContainer } from '../shell/toasts.tsx';
-import { SignInLinks, SignOutButton } from './account.tsx';
+import { SignInMethods, SignOutButton } from './account.tsx';
+import { IS_PASSWORD_REQUESTED } from './password-form.tsx';
 
 /** Replaces the application when its session expires or its grants are removed, so that stale alerts are not shown. */
 export function RequireAccess({ children }: { readonly children: ReactNode }): ReactNode {
   const { status } = useConnection();
+  const { access } = pageDefaults;
+  if (IS_PASSWORD_REQUESTED && access !== undefined && access.user === undefined)
+    return <SignInPage />;
   if (status !== 401 && status !== 403) return children;
-  const hasSession = pageDefaults.access?.user?.canSignOut === true;
+  const hasSession = access?.user?.canSignOut === true;
   return hasSession ? <SignInPage isExpired={status === 401} /> : <SignInAgainPage />;
 }
 
-/** Never redirects by itself, so that the password stays reachable while the identity provider is down. */
+/** Never redirects to the identity provider, so that the password stays reachable while that is down. */
 export function SignInPage({ isExpired = false }: { readonly isExpired?: boolean }): ReactElement {
   const t = useT();
   const user = isExpired ? undefined : pageDefaults.access?.user;
+  useEffect(signInWithUrlPassword, []);
   return (
     <SignInCard title={t(user === undefined ? 'access.signIn' : 'access.denied')}>
       {isExpired && <p role="alert">{t('access.expired')}</p>}
@@ -31,8 +37,23 @@ export function SignInPage({ isExpired = false }: { readonly isExpired?: boolean
           })}
         </p>
       )}
-      {user === undefined ? <SignInLinks /> : <SignOutButton />}
+      {user === undefined ? <SignInMethods /> : <SignOutButton />}
     </SignInCard>
+  );
+}
+
+/** For a wall display. The page is public, and a browser sends the password of a URL only after a challenge. */
+function signInWithUrlPassword(): void {
+  const { user, signInMethods = [] } = pageDefaults.access ?? {};
+  const hasPassword = new URL(document.baseURI).password !== '';
+  if (user !== undefined || !hasPassword || !signInMethods.includes('password')) return;
+  const { hash } = window.location;
+  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  // The challenge redirects back here. Chromium then sends the cached password only to a URL without one.
+  window.location.replace(
+    load?.redirectCount === 0
+      ? `-/login?with=password&next=${encodeURIComponent(hash)}`
+      : absoluteUrl(`./${hash}`),
   );
 }
 
