@@ -1,4 +1,5 @@
 import { departedPeersSchema, unavailablePeersSchema } from './common.ts';
+import { pastAlertSchema } from './history.ts';
 import {
   array,
   flag,
@@ -60,6 +61,10 @@ export const reviewResponseSchema = model(
     total: reviewRowSchema,
     rows: array(reviewRowSchema, 'A message with alerts of several rows counts in each of them.'),
     rowCount: integer('The number of rows before `limit` was applied.'),
+    firings: optional(
+      array(pastAlertSchema),
+      'With `firings`, the latest of those that `total` counts.',
+    ),
     people: optional(
       array(reviewPersonSchema),
       'Most notifications first. Omitted if no person was notified.',

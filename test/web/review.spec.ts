@@ -77,10 +77,34 @@ describe('the review page', () => {
     await page.getByLabel('Count by').fill('instance');
     await page.keyboard.press('Enter');
     await expectRows(hand, ['db-1', 'db-2']);
+    await page.getByLabel('Count by').fill('team, instance');
+    await page.keyboard.press('Enter');
+    await expectRows(hand, ['db, db-1', 'db, db-2']);
     await page.getByLabel('Working hours').fill('9 to 5');
     await page.keyboard.press('Enter');
     await page.getByText('expected days and times such as').waitFor();
     await page.close();
+  });
+
+  it('lists only the firings that a row counts', async () => {
+    await world.post([
+      {
+        labels: { alertname: 'DiskFull', instance: 'unsent' },
+        startsAt: new Date(Date.now() - 2000).toISOString(),
+        endsAt: new Date(Date.now() - 1000).toISOString(),
+      },
+    ]);
+    const url = `${world.server.url}/api/ext/v1/history/review?filter=alertname%3DDiskFull`;
+    await eventually(
+      async () => ((await getJson(url)) as ReviewResponse).total.firings === 3,
+      'the third firing',
+    );
+    const hand = await open('#/review?receiver=chat');
+    await hand.press(hand.page.getByRole('button', { name: 'DiskFull' }));
+    const firings = hand.page.locator('.review-firings li');
+    await firings.getByText('db-1').waitFor();
+    expect(await firings.count()).toBe(2);
+    await hand.page.close();
   });
 
   it('fits a phone', async () => {

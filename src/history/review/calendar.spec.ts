@@ -29,8 +29,22 @@ describe('parseWorkingHours', () => {
     });
   });
 
-  it.each(['', 'mon-fri', 'mon-foo 09:00-18:00', 'mon-fri 18:00-09:00', 'mon-fri 09:00-24:01'])(
-    'rejects "%s"',
-    (text) => expect(parseWorkingHours(text)).toBeUndefined(),
-  );
+  it('accepts a night shift, which belongs to the day on which it starts', () => {
+    const hours = parseWorkingHours('mon-fri 22:00-06:00');
+    const calendar = hours && new Calendar(databaseZone('UTC'), hours);
+    // 2 March is a Monday.
+    const working = ['02T22:00', '03T05:59', '07T05:59'];
+    const off = ['02T05:00', '02T21:59', '03T06:00', '07T22:00'];
+    const isWorking = (at: string) => calendar?.isWorkingTime(Date.parse(`2026-03-${at}:00Z`));
+    expect([...working, ...off].filter(isWorking)).toEqual(working);
+  });
+
+  it.each([
+    '',
+    'mon-fri',
+    'mon-foo 09:00-18:00',
+    'mon-fri 09:00-09:00',
+    'mon-fri 24:00-09:00',
+    'mon-fri 09:00-24:01',
+  ])('rejects "%s"', (text) => expect(parseWorkingHours(text)).toBeUndefined());
 });

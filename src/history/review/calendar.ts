@@ -24,12 +24,11 @@ export class Calendar {
 
   isWorkingTime(atMs: number): boolean {
     const { weekdays, fromMinute, toMinute } = this.#hours;
-    const localMs = this.#localMs(atMs);
-    const day = Math.floor(localMs / DAY_MS);
-    const minute = (localMs - day * DAY_MS) / MINUTE_MS;
-    return (
-      minute >= fromMinute && minute < toMinute && weekdays.includes((day + FIRST_WEEKDAY) % 7)
-    );
+    // A night shift belongs to the day on which it starts.
+    const shiftedMs = this.#localMs(atMs) - fromMinute * MINUTE_MS;
+    const day = Math.floor(shiftedMs / DAY_MS);
+    const minute = (shiftedMs - day * DAY_MS) / MINUTE_MS;
+    return minute < toMinute - fromMinute && weekdays.includes((day + FIRST_WEEKDAY) % 7);
   }
 
   #localMs(atMs: number): number {

@@ -2,16 +2,16 @@ import type { ReactElement } from 'react';
 import type { Labels } from '../../contract/common.ts';
 import type { ReviewResponse } from '../../contract/review.ts';
 import { hrefOf } from '../base/hash-route.ts';
-import { formatMatcher, type Matcher } from '../base/matchers.ts';
+import { matchersOf } from '../base/matchers.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { FiringState } from '../notifications/firing-state.tsx';
 import { notificationsHref } from '../notifications/notifications-url.ts';
-import { usePastAlerts } from '../queries/history.ts';
+import { useReview } from '../queries/history.ts';
 import { LabelChip } from '../ui/labels.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { DayAndTime } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
-import type { ReviewView } from './review-url.ts';
+import { reviewParams, type ReviewView } from './review-url.ts';
 
 const MAX_FIRINGS = 50;
 
@@ -22,19 +22,15 @@ interface FiringsProps {
   readonly view: ReviewView;
 }
 
-/** The firing and resolved alerts behind a row, each linked to its timeline. */
+/** The firings that a row counts, each linked to its timeline. */
 export function Firings({ labels, review: { from, to }, view }: FiringsProps): ReactElement {
   const t = useT();
-  const matchers = [
-    ...view.matchers,
-    ...Object.entries(labels).map(([name, value]): Matcher => ({ name, operator: '=', value })),
-  ];
-  const query = { from, to, filter: matchers.map(formatMatcher), limit: MAX_FIRINGS };
-  const { data, error, refetch } = usePastAlerts(query);
+  const span = { fromMs: Date.parse(from), toMs: Date.parse(to) };
+  const ofRow = { ...view, ...span, matchers: [...view.matchers, ...matchersOf(labels)] };
+  const { data, error, refetch } = useReview({ ...reviewParams(ofRow), firings: MAX_FIRINGS });
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
-  const { alerts, next, unavailablePeers } = data;
-  const span = { fromMs: Date.parse(from), toMs: Date.parse(to) };
+  const { firings: alerts = [], total, unavailablePeers } = data;
   const isDistinct = ([name, value]: readonly [string, string]): boolean =>
     !Object.hasOwn(labels, name) &&
     (alerts.some((other) => other.labels[name] !== value) ||
@@ -57,19 +53,10 @@ export function Firings({ labels, review: { from, to }, view }: FiringsProps): R
           </li>
         ))}
       </ul>
-      {next !== undefined && (
-        <span className="soft">{t('review.latest', { n: alerts.length })} </span>
+      {total.firings > alerts.length && (
+        <span className="soft">{t('review.latest', { n: alerts.length, of: total.firings })} </span>
       )}
-      <a
-        href={notificationsHref({
-          ...span,
-          matchers,
-          receiver: view.receiver,
-          person: view.person,
-        })}
-      >
-        {t('review.showNotifications')}
-      </a>
+      <a href={notificationsHref(ofRow)}>{t('review.showNotifications')}</a>
     </>
   );
 }

@@ -64,7 +64,9 @@ export function ReviewTable({
 function AlertRow({ row, review, view }: RowProps): ReactElement {
   const t = useT();
   const [isOpen, setOpen] = useState(false);
-  const name = Object.values(row.labels).join(', ');
+  const name = Object.values(row.labels)
+    .filter((value) => value !== '')
+    .join(', ');
   return (
     <>
       <tr className="review-row">

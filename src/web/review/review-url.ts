@@ -18,7 +18,7 @@ export interface ReviewView extends Span {
   readonly matchers: readonly Matcher[];
   readonly receiver: string | undefined;
   readonly person?: string | undefined;
-  /** A label name. */
+  /** Label names, separated by commas. */
   readonly countBy: string;
   readonly workingHours: string;
   readonly sort: ReviewSort;
@@ -32,7 +32,7 @@ export function readReviewView(params: URLSearchParams): ReviewView {
     matchers,
     receiver,
     person,
-    countBy: params.get('countBy') || DEFAULT_COUNT_BY,
+    countBy: params.getAll('countBy').join(', ') || DEFAULT_COUNT_BY,
     workingHours: params.get('workingHours') || DEFAULT_WORKING_HOURS,
     sort: REVIEW_SORTS.find((sort) => sort === params.get('sort')) ?? 'notifications',
   };
@@ -49,7 +49,8 @@ export function reviewParams(
     filter: matchers.map(formatMatcher),
     receiver,
     person,
-    countBy: countBy === DEFAULT_COUNT_BY ? undefined : countBy,
+    countBy:
+      countBy === DEFAULT_COUNT_BY ? undefined : countBy.split(/[,，]/).map((name) => name.trim()),
     workingHours: workingHours === DEFAULT_WORKING_HOURS ? undefined : workingHours,
     sort: sort === 'notifications' ? undefined : sort,
   };

@@ -24,6 +24,8 @@ import { recipientQuery } from '../../../explain/history/recipient-query.ts';
 
 const DEFAULT_DAYS = 7;
 const MAX_LABELS = 5;
+/** Each costs a history query. */
+const MAX_FIRINGS = 50;
 const MAX_NAME_LENGTH = 1024;
 
 const name = z.string().check(z.maxLength(MAX_NAME_LENGTH));
@@ -55,10 +57,11 @@ const reviewQuery = z.object({
   timeZone: singleParam(z._default(timeZone, 'UTC'), 'The time zone of days and working hours.'),
   workingHours: singleParam(
     z._default(name, DEFAULT_WORKING_HOURS),
-    'A range of weekdays and a range of times.',
+    'A range of weekdays and a range of times, which may cross midnight.',
   ),
   sort: singleParam(z._default(z.enum(REVIEW_SORTS), 'notifications'), 'Highest first.'),
   limit: countParam('Number of rows.', 50, MAX_ROWS),
+  firings: countParam('Number of counted firings to list.', 0, MAX_FIRINGS),
 });
 type ReviewParams = z.infer<typeof reviewQuery>;
 
@@ -95,6 +98,7 @@ export class ReviewController {
       workingHours,
       sort: query.sort,
       limit: query.limit,
+      firings: query.firings,
     });
   }
 }

@@ -19,7 +19,7 @@ export const review = {
   'review.acknowledged': '{n} of {of}',
   'review.none': 'No alerts in this period',
   'review.limited': 'Showing the top {n} of {of} rows.',
-  'review.latest': 'Showing the latest {n} firings.',
+  'review.latest': 'Showing the latest {n} of {of} firings.',
   'review.showNotifications': 'Show notifications',
   'review.firing': 'Firing for',
   'review.endedAfter': 'Ended after {duration}',

@@ -19,7 +19,7 @@ export const review = {
   'review.acknowledged': '{n} / {of}',
   'review.none': '此时间范围内没有告警',
   'review.limited': '共 {of} 行，仅显示前 {n} 行。',
-  'review.latest': '仅显示最近 {n} 次触发。',
+  'review.latest': '共触发 {of} 次，仅显示最近 {n} 次。',
   'review.showNotifications': '查看通知',
   'review.firing': '触发中，已持续',
   'review.endedAfter': '{duration}后结束',
