@@ -22,6 +22,12 @@ export const integrationHealthViewSchema = model(
       'The last notification by any running replica, or in the notification log.',
     ),
     lastError: optional(string(), 'Without secrets.'),
+    lastErrorAt: optional(timestamp(), 'Set if no failed notification is left to retry.'),
+    nextRetryAt: optional(timestamp(), 'Omitted while a retry is due or in progress.'),
+    testSucceededAt: optional(
+      timestamp(),
+      'The last successful test after `failingSince`. It delivers no alerts, so the failure lasts until their retry.',
+    ),
     pausedUntil: optional(
       timestamp(),
       'Notifications wait for a pause that the destination has requested.',

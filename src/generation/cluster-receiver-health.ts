@@ -17,6 +17,9 @@ const summarySchema = z.object({
   failingSinceMs: z.optional(z.number()),
   lastSuccessAtMs: z.optional(z.number()),
   lastError: z.optional(z.string()),
+  lastErrorAtMs: z.optional(z.number()),
+  nextRetryAtMs: z.optional(z.number()),
+  testSucceededAtMs: z.optional(z.number()),
   pausedUntilMs: z.optional(z.number()),
   attemptStartedAtMs: z.optional(z.number()),
   unreportedCallAtMs: z.optional(z.number()),
@@ -97,11 +100,19 @@ function summarize({ integration, undelivered, ...health }: IntegrationHealth): 
 function combine(a: HealthSummary, b: HealthSummary): HealthSummary {
   const isFailingLonger = (b.failingSinceMs ?? Infinity) < (a.failingSinceMs ?? Infinity);
   const [worse, better] = isFailingLonger ? [b, a] : [a, b];
-  const isLater = (b.lastSuccessAtMs ?? -Infinity) > (a.lastSuccessAtMs ?? -Infinity);
+  // An error without a time is a current one.
+  const errorMs = ({ lastError, lastErrorAtMs = Infinity }: HealthSummary): number =>
+    lastError === undefined ? -Infinity : lastErrorAtMs;
+  const { lastError, lastErrorAtMs } = errorMs(better) > errorMs(worse) ? better : worse;
+  const timesOf = (key: keyof HealthSummary & `${string}AtMs`): number[] =>
+    [a[key], b[key]].filter((atMs) => atMs !== undefined).sort((x, y) => x - y);
   return {
     ...worse,
-    lastSuccessAtMs: (isLater ? b : a).lastSuccessAtMs,
-    lastError: worse.lastError ?? better.lastError,
+    lastSuccessAtMs: timesOf('lastSuccessAtMs').at(-1),
+    lastError,
+    lastErrorAtMs,
+    nextRetryAtMs: timesOf('nextRetryAtMs')[0],
+    testSucceededAtMs: timesOf('testSucceededAtMs').at(-1),
     pausedUntilMs: worse.pausedUntilMs ?? better.pausedUntilMs,
     attemptStartedAtMs: worse.attemptStartedAtMs ?? better.attemptStartedAtMs,
     unreportedCallAtMs: worse.unreportedCallAtMs ?? better.unreportedCallAtMs,

@@ -29,6 +29,7 @@ import { GenerationBuilder } from './generation-builder.ts';
 import { HeapLimitCollector } from './heap-limit-collector.ts';
 import { MuterBuilder } from './muter-builder.ts';
 import { ReceiverMonitor } from './receiver-monitor.ts';
+import { ReceiverTests } from './receiver-tests.ts';
 import { Router } from './router.ts';
 import { RoutingMaintenance } from './routing-maintenance.ts';
 import { RoutingMetrics } from './routing.metrics.ts';
@@ -60,6 +61,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ActiveRoster,
     ActiveRoutes,
     ReceiverMonitor,
+    ReceiverTests,
     ClusterReceiverHealth,
     DestinationMonitor,
     RoutingMaintenance,
@@ -84,7 +86,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ClusterReceiverHealth,
     DestinationMonitor,
     ReceiverMonitor,
-    ReceiverTester,
+    ReceiverTests,
     EscalationModule,
     SchedulesModule,
   ],

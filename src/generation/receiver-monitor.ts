@@ -5,6 +5,8 @@ import { type Steps, TimeSlices } from '../base/time-slices.ts';
 import { receiverHealthMetrics } from '../routing/dispatch/receiver-health.metrics.ts';
 import { type IntegrationHealth, ReceiverHealth } from '../routing/dispatch/receiver-health.ts';
 import { ContactHealth } from '../receivers/contacts/contact-health.ts';
+import { ReceiverTests } from './receiver-tests.ts';
+import { RecipientReader } from './recipient-reader.ts';
 import { Router } from './router.ts';
 
 /** Tracks which integrations are failing, across reloads. */
@@ -15,11 +17,12 @@ export class ReceiverMonitor {
   constructor(
     private readonly router: Router,
     private readonly contacts: ContactHealth,
+    private readonly tests: ReceiverTests,
     registry: Registry,
     slices: TimeSlices,
     private readonly clock: Clock,
   ) {
-    router.onFlush((flush, report) => this.#health.record(flush, report));
+    router.onFlush((flush, report) => this.#health.record(flush, report, clock.now()));
     receiverHealthMetrics(registry, this, slices);
   }
 
@@ -28,7 +31,17 @@ export class ReceiverMonitor {
     const all = yield* this.#health.at(this.clock.now(), this.router.generation);
     return all
       .map((each) => this.#withLoggedSuccess(each))
-      .map((each) => this.#withContactFailure(this.#withUnreportedCall(each)));
+      .map((each) => this.#withContactFailure(this.#withUnreportedCall(each)))
+      .map((each) => this.#withTest(each));
+  }
+
+  /** A test does not end a failure, because the alerts are undelivered until their retry. */
+  #withTest(health: IntegrationHealth): IntegrationHealth {
+    const { integration, failingSinceMs } = health;
+    if (failingSinceMs === undefined) return health;
+    const step = new RecipientReader(this.router.generation).stepOf(integration.receiver);
+    const atMs = this.tests.succeededAtMs(integration, step) ?? -Infinity;
+    return atMs >= failingSinceMs ? { ...health, testSucceededAtMs: atMs } : health;
   }
 
   /** The notification log survives a restart, and the failure of the replica that sent. */
@@ -53,6 +66,7 @@ export class ReceiverMonitor {
       failingSinceMs: Math.min(failingSinceMs, failure.sinceMs),
       // A call that the provider accepted and could not connect is no success.
       lastSuccessAtMs: lastSuccessAtMs < failure.sinceMs ? lastSuccessAtMs : undefined,
+      lastErrorAtMs: undefined,
       lastError: (failingSinceMs < Infinity ? lastError : undefined) ?? failure.message,
     };
   }

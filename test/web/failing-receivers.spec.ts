@@ -33,6 +33,29 @@ describe('while notifications fail', () => {
     await page.close();
   });
 
+  it('a test is sent once after a lost response, and the banner reports its success', async () => {
+    const { respond } = world.sink;
+    const isTest = (request: unknown): boolean => JSON.stringify(request).includes('TocsinTest');
+    let tests = 0;
+    world.sink.respond = (request) => {
+      if (!isTest(request)) return respond(request);
+      tests++;
+      return 200;
+    };
+    const { page } = await browser.open(world.at('#/status'));
+    await page.route('**/test?*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+    await page.getByRole('button', { name: 'Test receiver payments-pager' }).click();
+    const dialog = page.getByRole('dialog');
+    const send = dialog.getByRole('button', { name: 'Send test notification' });
+    await send.click();
+    await dialog.locator('.bad').waitFor();
+    await send.dblclick();
+    await dialog.getByText('webhook[0] sent').waitFor();
+    await page.locator('.banner', { hasText: /Test succeeded at .*Next retry at/ }).waitFor();
+    expect(tests).toBe(1);
+    await page.close();
+  });
+
   it('a row shows the error, and links to the explanation of an undelivered alert', async () => {
     const { page } = await browser.open(world.at('#/alerts?customGrouping=true&group=alertname'));
     const problem = page.locator('.who-bad', { hasText: 'Not delivered: payments-pager' }).first();

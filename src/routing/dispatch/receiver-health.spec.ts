@@ -84,7 +84,7 @@ class Stage {
       metrics: new DispatchMetrics(registry, testFlags()),
       handle: async (flush) => {
         const report = await this.#pipeline.handle(flush);
-        this.health.record(flush, report);
+        this.health.record(flush, report, this.clock.now());
         return report;
       },
       notBeforeMs: 0,

@@ -12,6 +12,12 @@ export interface IntegrationHealth {
   readonly failingSinceMs: number | undefined;
   readonly lastSuccessAtMs: number | undefined;
   readonly lastError: string | undefined;
+  /** When the flush with `lastError` ended. Undefined while there are problems. */
+  readonly lastErrorAtMs?: number | undefined;
+  /** The earliest retry among its groups. Undefined while one is due or in progress. */
+  readonly nextRetryAtMs?: number | undefined;
+  /** When a test last succeeded on this replica, if after `failingSinceMs`. Set by `ReceiverMonitor`. */
+  readonly testSucceededAtMs?: number | undefined;
   /** Set while a notification waits for a pause that its destination has requested. */
   readonly pausedUntilMs: number | undefined;
   /** When the oldest attempt in progress began, if it has taken unusually long. */
@@ -33,6 +39,7 @@ export interface HealthSource extends ProblemSource {
 interface IntegrationState {
   readonly lastSuccessAtMs?: number;
   readonly lastError?: string;
+  readonly lastErrorAtMs?: number;
   readonly hasSucceededSinceError?: boolean;
 }
 
@@ -43,7 +50,7 @@ interface IntegrationState {
 export class ReceiverHealth {
   readonly #states = new Map<string, IntegrationState>();
 
-  record({ route }: Flush, { integrations }: FlushReport): void {
+  record({ route }: Flush, { integrations }: FlushReport, nowMs: number): void {
     for (const outcome of integrations) {
       const { integration: name, index } = outcome;
       const key = nameOf({ receiver: route.receiver, name, index });
@@ -55,7 +62,7 @@ export class ReceiverHealth {
       if (outcome.kind !== 'failed' || outcome.failure === 'contextCanceled') continue;
       // A notification that only waited must not hide the error that paused its destination.
       if (outcome.attempts > 0)
-        update({ lastError: outcome.message, hasSucceededSinceError: false });
+        update({ lastError: outcome.message, lastErrorAtMs: nowMs, hasSucceededSinceError: false });
     }
   }
 
@@ -63,20 +70,29 @@ export class ReceiverHealth {
   *at(nowMs: number, source: HealthSource): Steps<readonly IntegrationHealth[]> {
     const integrations = [...source.integrations.values()].flat();
     const found = new Map<Integration, DeliveryProblem[]>(integrations.map((each) => [each, []]));
+    const retries = new Map<Integration, number>();
     for (const each of [...source.dispatcher.liveGroups()]) {
-      for (const problem of deliveryProblems(each, nowMs, source))
-        found.get(problem.integration)?.push(problem);
+      for (const problem of deliveryProblems(each, nowMs, source)) {
+        const { integration } = problem;
+        found.get(integration)?.push(problem);
+        const atMs =
+          source.pipeline.states.retryAtMs(integration, each.group.key) ?? each.nextFlushAtMs;
+        retries.set(integration, Math.min(atMs, retries.get(integration) ?? Infinity));
+      }
       yield;
     }
     return integrations.map((integration) => {
       const state = this.#states.get(nameOf(integration)) ?? {};
       const problems = (found.get(integration) ?? []).sort((a, b) => a.sinceMs - b.sinceMs);
       const isFailing = problems.some(({ isReportable }) => isReportable);
+      const retryAtMs = retries.get(integration) ?? nowMs;
       return {
         integration,
         failingSinceMs: isFailing ? problems[0]?.sinceMs : undefined,
         lastSuccessAtMs: state.lastSuccessAtMs,
         lastError: lastErrorOf(problems, state),
+        lastErrorAtMs: problems.length === 0 ? state.lastErrorAtMs : undefined,
+        nextRetryAtMs: retryAtMs > nowMs ? retryAtMs : undefined,
         pausedUntilMs: source.pipeline.states.pausedUntilMs(integration),
         attemptStartedAtMs: source.pipeline.states.slowest(integration)?.startedAtMs,
         undelivered: new Set(

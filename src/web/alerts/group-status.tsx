@@ -2,9 +2,8 @@ import type { ReactElement } from 'react';
 import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { AttemptInProgress } from '../ui/attempt-in-progress.tsx';
 import { useFiringCounts, useTimings } from '../ui/group-texts.ts';
-import { PausedUntil } from '../ui/paused-until.tsx';
+import { TimeNote } from '../ui/time-note.tsx';
 import { Age, Countdown } from '../ui/time.tsx';
 import { visibleText } from '../base/safe-link.ts';
 
@@ -72,8 +71,8 @@ function IntegrationView({ of }: { readonly of: IntegrationStatus }): ReactEleme
           {t('integration.failing', { n: failing.attempts })} <Age at={failing.since} />
         </span>
       )}
-      {of.attemptStartedAt !== undefined && <AttemptInProgress since={of.attemptStartedAt} />}
-      {pausedUntil !== undefined && <PausedUntil at={pausedUntil} />}
+      <TimeNote text="health.attemptSince" at={of.attemptStartedAt} />
+      <TimeNote text="health.pausedUntil" at={pausedUntil} />
     </>
   );
 }

@@ -1,9 +1,4 @@
-import {
-  type UseMutationResult,
-  type UseQueryResult,
-  useMutation,
-  useQuery,
-} from '@tanstack/react-query';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { ExplainResponse, ExplainRequest } from '../../contract/explain.ts';
 import type { ExpectedAlertsResponse } from '../../contract/expected-alerts.ts';
 import type {
@@ -36,17 +31,13 @@ export function useReceiversHealth(): UseQueryResult<ReceiversHealthResponse> {
   });
 }
 
-export function useReceiverTest(
-  of: IntegrationHealthView,
-): UseMutationResult<ReceiverTestResponse, Error, void> {
+/** Repeating an `id` returns the result of its test, and sends nothing. */
+export function testReceiver(of: IntegrationHealthView, id: string): Promise<ReceiverTestResponse> {
   const { receiver, person = '', method, integration, index } = of;
   const name = encodeURIComponent(method === undefined ? receiver : person);
-  const query = new URLSearchParams({ integration: `${integration}[${index}]` });
+  const query = new URLSearchParams({ id, integration: `${integration}[${index}]` });
   if (method !== undefined) query.set('method', method);
-  return useMutation({
-    mutationFn: () =>
-      postJson<ReceiverTestResponse>(`${EXT}/receivers/${name}/test?${query.toString()}`, {}),
-  });
+  return postJson<ReceiverTestResponse>(`${EXT}/receivers/${name}/test?${query.toString()}`, {});
 }
 
 /** Polls for the outcome of a test call until the provider has reported it. */

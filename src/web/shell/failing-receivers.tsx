@@ -9,6 +9,7 @@ import { type Translate, useLanguage, useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
 import { failureReason } from '../ui/failure-reason.ts';
 import { Icon } from '../ui/icons.tsx';
+import { TimeNote } from '../ui/time-note.tsx';
 
 /** Banner for failing integrations: details of the worst one, and a count of the others. */
 export function FailingReceivers(): ReactElement | null {
@@ -34,8 +35,18 @@ export function FailingReceivers(): ReactElement | null {
         <span className="banner-reason">
           <FailingReason of={worst} />
         </span>
+        {worst.testSucceededAt && <Recovery of={worst} />}
       </span>
     </div>
+  );
+}
+
+export function Recovery({ of }: { readonly of: IntegrationHealthView }): ReactElement {
+  return (
+    <>
+      <TimeNote text="status.testSucceeded" at={of.testSucceededAt} className="block" />
+      <TimeNote text="status.nextRetry" at={of.nextRetryAt} className="block" />
+    </>
   );
 }
 

@@ -7,11 +7,10 @@ import { alertsOfReceiverHref } from '../alerts/alerts-url.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
-import { FailingReason, undeliveredText } from '../shell/failing-receivers.tsx';
-import { AttemptInProgress } from '../ui/attempt-in-progress.tsx';
+import { FailingReason, Recovery, undeliveredText } from '../shell/failing-receivers.tsx';
 import { ListFrame } from '../ui/list/stable-list.tsx';
 import { useStableRows } from '../ui/list/use-stable-rows.ts';
-import { PausedUntil } from '../ui/paused-until.tsx';
+import { TimeNote } from '../ui/time-note.tsx';
 import { Age, Time } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
 import { PersonSelect } from '../ui/recipient-selects.tsx';
@@ -87,15 +86,12 @@ export function ReceiversTable(): ReactElement | null {
                 </td>
                 <td>
                   <LastError of={one} />
-                  {one.pausedUntil !== undefined && <PausedUntil at={one.pausedUntil} />}
-                  {one.attemptStartedAt !== undefined && (
-                    <AttemptInProgress since={one.attemptStartedAt} />
-                  )}
-                  {one.unreportedCallAt !== undefined && (
-                    <span className="block bad">
-                      {t('health.unreportedCall')} <Time at={one.unreportedCallAt} />
-                      <span className="block">{t('health.unreportedCause')}</span>
-                    </span>
+                  <Recovery of={one} />
+                  <TimeNote text="health.pausedUntil" at={one.pausedUntil} />
+                  <TimeNote text="health.attemptSince" at={one.attemptStartedAt} />
+                  <TimeNote text="health.unreportedCall" at={one.unreportedCallAt} />
+                  {one.unreportedCallAt && (
+                    <span className="bad">{t('health.unreportedCause')}</span>
                   )}
                 </td>
                 {mayTest && <td>{isTestable(one) && <TestReceiverButton of={one} />}</td>}
@@ -126,6 +122,11 @@ function LastError({ of }: { readonly of: IntegrationHealthView }): ReactElement
         <>
           {t('status.failingFor')} <Age at={failingSince} brief />
           {hasReason && ': '}
+        </>
+      )}
+      {of.lastErrorAt && (
+        <>
+          <Time at={of.lastErrorAt} />:{' '}
         </>
       )}
       {hasReason && <FailingReason of={of} />}

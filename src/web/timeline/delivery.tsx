@@ -4,10 +4,9 @@ import type { ReceiverDelivery } from '../../contract/timeline.ts';
 import { deliveryName, integrationName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { AttemptInProgress } from '../ui/attempt-in-progress.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
-import { PausedUntil } from '../ui/paused-until.tsx';
+import { TimeNote } from '../ui/time-note.tsx';
 import { ClockTime, Countdown } from '../ui/time.tsx';
 import { CALL_STYLES } from './call-styles.ts';
 import { MutedBy } from './muted-by.tsx';
@@ -90,10 +89,8 @@ function Sentence(props: DeliveryProps): ReactElement {
             {t('delivery.groupError')} {visibleText(failureReason(groupError))}
           </span>
         )}
-        {attemptStartedAt !== undefined && (
-          <AttemptInProgress since={attemptStartedAt} className="delivery-note" />
-        )}
-        {pausedUntil !== undefined && <PausedUntil at={pausedUntil} className="delivery-note" />}
+        <TimeNote text="health.attemptSince" at={attemptStartedAt} className="delivery-note bad" />
+        <TimeNote text="health.pausedUntil" at={pausedUntil} className="delivery-note bad" />
         {muted !== undefined && state !== 'muted' && isFiring && (
           <span className="delivery-note soft">
             {t('delivery.now')} <MutedBy of={muted} />

@@ -23,6 +23,7 @@ export function healthViews(
 function healthView(health: HealthSummary, step: StepSummary | undefined): IntegrationHealthView {
   const { failingSinceMs, lastSuccessAtMs, lastError, pausedUntilMs } = health;
   const { attemptStartedAtMs, unreportedCallAtMs } = health;
+  const { lastErrorAtMs, nextRetryAtMs, testSucceededAtMs } = health;
   return {
     receiver: step?.via ?? step?.team ?? health.receiver,
     integration: health.name,
@@ -31,6 +32,9 @@ function healthView(health: HealthSummary, step: StepSummary | undefined): Integ
     ...(failingSinceMs === undefined ? {} : { failingSince: toTimestamp(failingSinceMs) }),
     ...(lastSuccessAtMs === undefined ? {} : { lastSuccessAt: toTimestamp(lastSuccessAtMs) }),
     ...(lastError === undefined ? {} : { lastError: errorView(lastError, step) }),
+    ...(lastErrorAtMs !== undefined && { lastErrorAt: toTimestamp(lastErrorAtMs) }),
+    ...(nextRetryAtMs !== undefined && { nextRetryAt: toTimestamp(nextRetryAtMs) }),
+    ...(testSucceededAtMs !== undefined && { testSucceededAt: toTimestamp(testSucceededAtMs) }),
     ...(pausedUntilMs === undefined ? {} : { pausedUntil: toTimestamp(pausedUntilMs) }),
     ...(attemptStartedAtMs !== undefined && { attemptStartedAt: toTimestamp(attemptStartedAtMs) }),
     ...(unreportedCallAtMs !== undefined && { unreportedCallAt: toTimestamp(unreportedCallAtMs) }),
@@ -45,8 +49,12 @@ function merge(a: IntegrationHealthView, b: IntegrationHealthView): IntegrationH
     .flatMap((each) => each.lastSuccessAt ?? [])
     .sort()
     .at(-1);
+  const [worse, better] = a.failingSince === undefined ? [b, a] : [a, b];
+  const { lastErrorAt, ...others } = better;
   return {
-    ...(a.failingSince === undefined ? { ...a, ...b } : { ...b, ...a }),
+    ...others,
+    ...(worse.lastError === undefined && lastErrorAt !== undefined && { lastErrorAt }),
+    ...worse,
     ...(lastSuccessAt !== undefined && { lastSuccessAt }),
     undelivered: Math.max(a.undelivered, b.undelivered),
     undeliveredCritical: Math.max(a.undeliveredCritical, b.undeliveredCritical),

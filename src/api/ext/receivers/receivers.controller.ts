@@ -4,7 +4,7 @@ import { CodedError, messageOf, stackOf } from '../../../base/errors.ts';
 import { ChangedFiles } from '../../../config/changed-files.ts';
 import { changedFileNote } from '../../../contract/changed-file-note.ts';
 import { Calls } from '../../../notify/calls/calls.ts';
-import { ReceiverTester } from '../../../receivers/receiver-test.ts';
+import { ReceiverTests } from '../../../generation/receiver-tests.ts';
 import { ClusterReceiverHealth } from '../../../generation/cluster-receiver-health.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
@@ -29,6 +29,9 @@ import { healthViews } from './health-views.ts';
 const healthQuery = z.object({ person: textParam('Only the integrations of this person.') });
 
 const testQuery = z.object({
+  id: textParam(
+    'Chosen by the client. A repeated request with this ID returns the first result, and sends nothing.',
+  ),
   method: textParam('Tests only this contact method of the person.'),
   integration: textParam(
     'Tests only this integration, such as `email[0]`, or `bob/http[0]` for a member of an on-call receiver.',
@@ -38,7 +41,7 @@ const testQuery = z.object({
 @ExtController('receivers')
 export class ReceiversController {
   constructor(
-    private readonly tester: ReceiverTester,
+    private readonly tests: ReceiverTests,
     private readonly receiverHealth: ClusterReceiverHealth,
     private readonly groups: ActiveGroups,
     private readonly calls: Calls,
@@ -93,7 +96,7 @@ export class ReceiversController {
   })
   async test(
     @Param('name') name: string,
-    @Query({ schema: testQuery }) selection: z.infer<typeof testQuery>,
+    @Query({ schema: testQuery }) { id, ...selection }: z.infer<typeof testQuery>,
     @CurrentCaller() caller: Caller,
   ): Promise<Buffer> {
     const isPerson = caller.permissions?.has('admin') === false;
@@ -102,9 +105,14 @@ export class ReceiversController {
     const record = (after: AuditedState): Promise<void> =>
       this.audit.record(caller, { action: 'receiver tested', target, after });
     try {
-      const result = await this.tester.test(name, { ...selection, isPerson });
+      const { report: result, isRepeat } = await this.tests.run(
+        name,
+        { ...selection, isPerson },
+        id,
+      );
       const failed = result.integrations.find(({ status }) => status === 'failed');
-      await record(failed === undefined ? {} : { error: `${failed.kind}: ${failed.message}` });
+      if (!isRepeat)
+        await record(failed === undefined ? {} : { error: `${failed.kind}: ${failed.message}` });
       const changedFiles = await this.changedFiles.find();
       const response = { ...result, ...(changedFiles.length > 0 && { changedFiles }) };
       return Buffer.from(`${JSON.stringify(response)}\n`);

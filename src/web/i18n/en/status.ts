@@ -11,6 +11,8 @@ export const status = {
   'status.silences': '{active} active, {pending} pending, {expired} expired',
   'status.lastSent': 'Last notification',
   'status.neverSent': 'none recorded',
+  'status.testSucceeded': 'Test succeeded at',
+  'status.nextRetry': 'Next retry at',
   'status.lastError': 'Last error',
   'status.failingFor': 'failing for',
   'status.history': 'History',

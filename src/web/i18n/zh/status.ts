@@ -11,6 +11,8 @@ export const status = {
   'status.silences': '{active} 条生效，{pending} 条待生效，{expired} 条已过期',
   'status.lastSent': '最近一次通知',
   'status.neverSent': '没有记录',
+  'status.testSucceeded': '测试成功于',
+  'status.nextRetry': '下次重试于',
   'status.lastError': '最近一次错误',
   'status.failingFor': '已持续失败',
   'status.history': '历史',
