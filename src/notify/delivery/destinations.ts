@@ -87,7 +87,12 @@ export class Destinations implements DestinationQueues {
     const audience = allowsDigest
       ? { integration, scope, readers: destination.readers }
       : undefined;
-    return new QueueTicket(queue, queue.enter(group, priority, audience), run, integration);
+    return new QueueTicket(
+      queue,
+      queue.waitList.acquire(group, priority, audience),
+      run,
+      integration,
+    );
   }
 
   #queueOf(integration: Integration, destination: Destination | undefined): DestinationQueue {
