@@ -2,6 +2,7 @@
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
+import { MANUAL_PATHS } from '../src/web/manual/manual-links.ts';
 import { notePackages } from './release/package-directory.ts';
 
 const OUT = 'dist/web';
@@ -10,9 +11,7 @@ const SOURCES = [
   'src/contract/*.ts',
   'vite.config.ts',
   'scripts/{build-web,render-manual}.ts',
-  'docs/guides/heartbeat-monitoring.md',
-  'docs/guides/history.md',
-  'docs/guides/silences.md',
+  ...Object.values(MANUAL_PATHS),
   'package-lock.json',
 ];
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { MANUAL_PATHS } from '../src/web/manual/manual-links.ts';
 import type { RenderedNode } from '../src/web/manual/rendered-page.ts';
 import { readRepositoryFile } from './docs/repository.ts';
 import { renderPage } from './render-manual.ts';
@@ -21,7 +22,9 @@ describe('renderPage', () => {
       '<table><thead><tr><th>a</th></tr></thead><tbody><tr><td>b</td></tr></tbody></table>',
     ],
     ['[a](https://example.org/)', '<p><a href="https://example.org/">a</a></p>'],
-    ['[a](../other.md#b), [c](#d)', '<p>a, c</p>'],
+    ['[a](../other.md#b)', '<p>a<small> (other.md)</small></p>'],
+    ['[a](guides/silences.md#b)', '<p><a href="#/help/silences/b">a</a></p>'],
+    ['## A\n\n[b](demo.md#set-up-a-local-environment)\n\n### C\n\n## D', '<h2>D</h2>'],
   ])('renders %j', async (markdown, html) => {
     const { content } = await renderPage('docs/page.md', markdown);
     expect(content.map(toHtml).join('')).toBe(html);
@@ -35,8 +38,7 @@ describe('renderPage', () => {
 });
 
 describe("the web UI's help pages", () => {
-  const source = readRepositoryFile('src/web/manual/manual-page.tsx');
-  const paths = source.match(/docs\/\S+\.md/g) ?? [];
+  const paths = Object.values(MANUAL_PATHS);
 
   it.each(paths)('%s is in the manual, and can be rendered', async (path) => {
     const markdown = readRepositoryFile(path);
@@ -44,8 +46,7 @@ describe("the web UI's help pages", () => {
     expect(markdown.split('\n')[0]).toBe(`# ${title}`);
   });
 
-  it.each(paths)('%s is an input of the build and the container image', (path) => {
-    expect(readRepositoryFile('scripts/build-web.ts')).toContain(`'${path}'`);
+  it.each(paths)('%s is an input of the container image', (path) => {
     expect(readRepositoryFile('.dockerignore').split('\n')).toContain(`!${path}`);
   });
 });

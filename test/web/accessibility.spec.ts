@@ -279,7 +279,7 @@ describe('the web UI', () => {
     const page = await open('#/alerts');
     await page.locator('.alert').first().waitFor();
     await page.keyboard.press('?');
-    await page.getByRole('dialog', { name: 'Keyboard and filters' }).waitFor();
+    await page.getByRole('dialog', { name: 'Help' }).waitFor();
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.keyboard.press('j');

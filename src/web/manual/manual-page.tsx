@@ -1,7 +1,12 @@
-import { createElement } from 'react';
+import { createElement, useEffect } from 'react';
 import type { ReactElement, ReactNode } from 'react';
+import { page as acknowledgements } from '../../../docs/guides/acknowledgements.md';
+import { page as escalation } from '../../../docs/guides/escalation.md';
 import { page as heartbeatMonitoring } from '../../../docs/guides/heartbeat-monitoring.md';
 import { page as history } from '../../../docs/guides/history.md';
+import { page as maintenanceWindows } from '../../../docs/guides/maintenance-windows.md';
+import { page as routing } from '../../../docs/guides/routing.md';
+import { page as schedules } from '../../../docs/reference/schedules.md';
 import { page as silences } from '../../../docs/guides/silences.md';
 import type { HashRoute } from '../base/hash-route.ts';
 import { usePageTitle } from '../base/page-title.ts';
@@ -12,8 +17,13 @@ import type { RenderedNode, RenderedPage } from './rendered-page.ts';
 import './manual.css';
 
 const PAGES: Readonly<Record<ManualTopic, RenderedPage>> = {
+  acknowledgements,
+  escalation,
   'heartbeat-monitoring': heartbeatMonitoring,
   history,
+  'maintenance-windows': maintenanceWindows,
+  routing,
+  schedules,
   silences,
 };
 
@@ -21,7 +31,11 @@ const PAGES: Readonly<Record<ManualTopic, RenderedPage>> = {
 export function ManualPage({ route }: { readonly route: HashRoute }): ReactElement {
   const t = useT();
   const page = Object.entries(PAGES).find(([topic]) => topic === route.segments[1])?.[1];
+  const section = route.segments[2];
   usePageTitle(page?.title);
+  useEffect(() => {
+    if (section !== undefined) document.getElementById(`section-${section}`)?.scrollIntoView();
+  }, [section]);
   if (page === undefined) return <Empty icon="search" title={t('manual.unknown')} />;
   return (
     <div className="page page-narrow manual">

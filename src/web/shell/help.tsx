@@ -1,7 +1,7 @@
 import { Kbd } from '@mantine/core';
 import type { ReactElement } from 'react';
 import { useT, type TextKey } from '../i18n/i18n.tsx';
-import { manualHref } from '../manual/manual-links.ts';
+import { manualHref, type ManualTopic } from '../manual/manual-links.ts';
 import { Dialog } from '../ui/dialog.tsx';
 
 const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
@@ -26,31 +26,48 @@ const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
   [['?'], 'help.help'],
 ];
 
-const GUIDES = ['silences', 'history'] as const;
+const DEFAULT_GUIDES: readonly ManualTopic[] = [
+  'acknowledgements',
+  'silences',
+  'escalation',
+  'history',
+];
+/** By the first segment of the route. */
+const GUIDES = new Map<string | undefined, readonly ManualTopic[]>([
+  ['notifications', ['history', 'routing']],
+  ['silences', ['silences', 'maintenance-windows']],
+  ['planned', ['maintenance-windows', 'silences']],
+  ['acknowledgements', ['acknowledgements', 'escalation']],
+  ['on-call', ['schedules', 'escalation', 'acknowledgements']],
+  ['routes', ['routing', 'history']],
+  ['explain', ['history', 'routing']],
+  ['review', ['history']],
+  ['status', ['heartbeat-monitoring', 'history']],
+]);
 
-/** Keyboard shortcuts, filter syntax and links to guides. */
+/** The guides of the current page, filter syntax and keyboard shortcuts. */
 export function HelpDialog({
+  page,
   opened,
   onClose,
 }: {
+  readonly page: string | undefined;
   readonly opened: boolean;
   readonly onClose: () => void;
 }): ReactElement {
   const t = useT();
   return (
     <Dialog opened={opened} onClose={onClose} title={t('help.title')} isWide>
-      <dl className="keys">
-        {KEYS.map(([keys, text]) => (
-          <div key={text}>
-            <dt>
-              {keys.map((key) => (
-                <Kbd key={key}>{key}</Kbd>
-              ))}
-            </dt>
-            <dd>{t(text)}</dd>
-          </div>
+      <h3>{t('help.guides')}</h3>
+      <ul className="examples">
+        {(GUIDES.get(page) ?? DEFAULT_GUIDES).map((topic) => (
+          <li key={topic}>
+            <a href={manualHref(topic)} onClick={onClose}>
+              {t(`help.guide.${topic}`)}
+            </a>
+          </li>
         ))}
-      </dl>
+      </ul>
       <h3>{t('help.matchers')}</h3>
       <p>{t('help.matchersText')}</p>
       <ul className="examples">
@@ -67,16 +84,19 @@ export function HelpDialog({
           <code>team!~&quot;a|b&quot;</code> {t('help.notPattern')}
         </li>
       </ul>
-      <h3>{t('help.guides')}</h3>
-      <ul className="examples">
-        {GUIDES.map((topic) => (
-          <li key={topic}>
-            <a href={manualHref(topic)} onClick={onClose}>
-              {t(`help.guide.${topic}`)}
-            </a>
-          </li>
+      <h3>{t('help.keyboard')}</h3>
+      <dl className="keys">
+        {KEYS.map(([keys, text]) => (
+          <div key={text}>
+            <dt>
+              {keys.map((key) => (
+                <Kbd key={key}>{key}</Kbd>
+              ))}
+            </dt>
+            <dd>{t(text)}</dd>
+          </div>
         ))}
-      </ul>
+      </dl>
     </Dialog>
   );
 }

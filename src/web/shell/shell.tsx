@@ -34,6 +34,10 @@ export function Shell(): ReactElement {
   usePreloadPages();
   useTabStatus(route);
   useFocusOnPage(path);
+  // All pages scroll in this element. Lists have their own, and restore their position.
+  useLayoutEffect(() => {
+    document.getElementById('main')?.scrollTo(0, 0);
+  }, [path]);
   useShortcuts({
     '?': () => setHelp(true),
     'g a': () => goTo('#/alerts'),
@@ -62,7 +66,7 @@ export function Shell(): ReactElement {
       </main>
       <ToastContainer />
       <DialogHost path={path} />
-      <HelpDialog opened={help} onClose={() => setHelp(false)} />
+      <HelpDialog page={route.segments[0]} opened={help} onClose={() => setHelp(false)} />
     </div>
   );
 }
