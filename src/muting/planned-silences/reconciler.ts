@@ -5,7 +5,7 @@ import { Flags } from '../../base/flags/flags.ts';
 import { Logger } from '../../base/logger.ts';
 import type { Steps } from '../../base/time-slices.ts';
 import { msToNs, nsToMs, type SilenceRecord } from '../../state/records/records.ts';
-import { isPlanRecord, type SilenceView } from '../silences/query.ts';
+import { isPlanRecord, REPLACED_ANNOTATION, type SilenceView } from '../silences/query.ts';
 import { sameMatcherSets } from '../silences/silence.ts';
 import { type SilenceListener, Silences } from '../silences/silences.ts';
 import { AHEAD_MS, type Occurrence, occurrenceSearch, type RecurrenceOf } from './occurrences.ts';
@@ -218,7 +218,11 @@ export class PlannedSilenceReconciler {
   #asStored(occurrence: NextOccurrence, nowMs: number): NextOccurrence {
     const stored = this.silences.get(occurrence.id, nowMs);
     if (stored === undefined || stored.state === 'expired')
-      return { ...occurrence, state: stored?.state };
+      return {
+        ...occurrence,
+        state: stored?.state,
+        replacedBy: stored?.record.annotations[REPLACED_ANNOTATION],
+      };
     const isOpenEnded = occurrence.endsAtMs === undefined && !hasUserEnd(stored.record);
     return { ...storedOccurrence(stored), ...(isOpenEnded && { endsAtMs: undefined }) };
   }

@@ -24,6 +24,8 @@ export interface NextOccurrence {
   readonly endsAtMs: number | undefined;
   /** Undefined if the silence has not been created yet. */
   readonly state?: SilenceState | undefined;
+  /** The ID of the silence that a user's edit has put in its place. */
+  readonly replacedBy?: string | undefined;
 }
 
 export function upcomingSearch(recurrence: RecurrenceOf, nowMs: number): OccurrenceSearch {

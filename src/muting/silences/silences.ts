@@ -17,7 +17,7 @@ import { SilenceLimits } from './silence-limits.ts';
 import { SilenceStore } from './silence-store.ts';
 import { type Silence, type SilenceState, stateAt } from './silence.ts';
 import { SilencesMetrics } from './silences.metrics.ts';
-import { canUpdate, expiredRecord, updatedRecord } from './update-rules.ts';
+import { canUpdate, expiredRecord, replacedRecord, updatedRecord } from './update-rules.ts';
 import { GO_ZERO_TIME_NS, silenceProblem, type SilenceInput } from './validate.ts';
 
 /** The type of a change. The values are the `--log.silences` messages. */
@@ -220,7 +220,7 @@ export class Silences {
   ): Promise<string> {
     this.#admission.checkCount();
     const startsAtNs = wanted.startsAtNs < nowNs ? nowNs : wanted.startsAtNs;
-    const id = this.ids.next();
+    const id = wanted.newId ?? this.ids.next();
     const record = updatedRecord(
       { ...wanted, id, startsAtNs },
       undefined,
@@ -228,7 +228,7 @@ export class Silences {
       this.#retentionNs,
     );
     const silence = this.#admission.compile(record);
-    const ended = previous && expiredRecord(previous, nowNs, this.#retentionNs);
+    const ended = previous && expiredRecord(replacedRecord(previous, id), nowNs, this.#retentionNs);
     this.#admission.checkSpace(silence, ended?.id);
     if (ended !== undefined) this.#apply('expire silence', this.#store.compile(ended), listener);
     this.#apply('create silence', silence, listener);

@@ -1,5 +1,6 @@
 import { compareBytewise } from '../../base/compare.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
+import { PLANNED_ANNOTATION, REPLACED_ANNOTATION } from './query.ts';
 import { sameMatcherSets, stateAt } from './silence.ts';
 import type { SilenceInput } from './validate.ts';
 
@@ -74,6 +75,13 @@ export function updatedRecord(
     // Last, because properties after a spread take several times the memory.
     ...(existing?.unknown !== undefined && { unknown: existing.unknown }),
   };
+}
+
+/** Marks an occurrence of a plan, which would otherwise look skipped. Other silences stay as in Alertmanager. */
+export function replacedRecord(record: SilenceRecord, byId: string): SilenceRecord {
+  const { annotations } = record;
+  if (!(PLANNED_ANNOTATION in annotations)) return record;
+  return { ...record, annotations: { ...annotations, [REPLACED_ANNOTATION]: byId } };
 }
 
 /** The record expired at `nowNs`; a pending silence never starts. Undefined if already expired. */

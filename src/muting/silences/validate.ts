@@ -9,6 +9,8 @@ import { PLAN_ANNOTATION } from './query.ts';
 export interface SilenceInput {
   /** Empty to create a silence. */
   readonly id: string;
+  /** The ID to use if a silence is created. It must be unused, and defaults to a random one. */
+  readonly newId?: string;
   readonly matcherSets: SilenceRecord['matcherSets'];
   /** `GO_ZERO_TIME_NS` means now. */
   readonly startsAtNs: bigint;

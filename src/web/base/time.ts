@@ -82,8 +82,13 @@ export function formatWeekdayAndTime(at: string, language: Language, zone: Zone)
 }
 
 /** `Mon, 21 Dec, 05:10`. */
-export function formatDayAndTime(at: string, language: Language, zone: Zone): string {
-  return formatOf('weekday', language, zone).format(new Date(at));
+export function formatDayAndTime(
+  at: string,
+  language: Language,
+  zone: Zone,
+  withYear = false,
+): string {
+  return formatOf(withYear ? 'weekdayYear' : 'weekday', language, zone).format(new Date(at));
 }
 
 /** `Monday, 21 December`. */
@@ -111,11 +116,19 @@ export function formatTimestamp(
   return formatOf(kind, language, zone).format(date);
 }
 
+const WEEKDAY = {
+  weekday: 'short',
+  month: 'short',
+  day: 'numeric',
+  hour: '2-digit',
+  minute: '2-digit',
+} as const;
 const FORMAT_OPTIONS = {
   clock: { hour: '2-digit', minute: '2-digit' },
   weekdayClock: { weekday: 'short', hour: '2-digit', minute: '2-digit' },
   day: { weekday: 'long', month: 'long', day: 'numeric' },
-  weekday: { weekday: 'short', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit' },
+  weekday: WEEKDAY,
+  weekdayYear: { ...WEEKDAY, year: 'numeric' },
   date: { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit' },
   near: { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit' },
   far: { year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit' },

@@ -72,7 +72,7 @@ function PlannedRow({ of }: { readonly of: PlannedSilenceView }): ReactElement {
 function When({
   name,
   matchers,
-  of: { id, startsAt, endsAt, state },
+  of: { id, startsAt, endsAt, state, replacedBy = id },
 }: {
   readonly name: string;
   readonly matchers: PlannedSilenceView['matchers'];
@@ -81,9 +81,13 @@ function When({
   const t = useT();
   const times = (
     <>
-      <DayAndTime at={startsAt} />
+      <DayAndTime at={startsAt} withYear />
       {' – '}
-      {endsAt === undefined ? t('planned.open') : <DayAndTime at={endsAt} after={startsAt} />}
+      {endsAt === undefined ? (
+        t('planned.open')
+      ) : (
+        <DayAndTime at={endsAt} after={startsAt} withYear />
+      )}
     </>
   );
   // A pending occurrence may have no silence to link to yet.
@@ -101,11 +105,11 @@ function When({
     );
   return (
     <>
-      <a href={`#/silences/${id}`}>{times}</a>
+      <a href={`#/silences/${replacedBy}`}>{times}</a>
       {state === 'active' ? (
         <span className="badge badge-active">{t('silence.active')}</span>
       ) : (
-        <span className="badge">{t('planned.skipped')}</span>
+        <span className="badge">{t(`planned.${state}`)}</span>
       )}
     </>
   );

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { useNow } from '../base/now.ts';
+import { serverNow, useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import {
   formatClock,
@@ -15,7 +15,7 @@ import { useLanguage } from '../i18n/i18n.tsx';
 export function Time({ at }: { readonly at: string }): ReactElement {
   const language = useLanguage();
   const { zone } = usePreferences();
-  const shown = formatTimestamp(at, { language, zone, nowMs: Date.parse(at) });
+  const shown = formatTimestamp(at, { language, zone, nowMs: serverNow() });
   return (
     <time dateTime={at} title={useBothZones(at)} className="nowrap">
       {shown}
@@ -50,18 +50,21 @@ export function TimeOfDay({ at }: { readonly at: string }): ReactElement {
 export function DayAndTime({
   at,
   after,
+  withYear = false,
 }: {
   readonly at: string;
   readonly after?: string;
+  readonly withYear?: boolean;
 }): ReactElement {
   const language = useLanguage();
   const { zone } = usePreferences();
   const isSameDay =
     after !== undefined && formatDay(at, language, zone) === formatDay(after, language, zone);
-  const format = isSameDay ? formatTimeOfDay : formatDayAndTime;
   return (
     <time dateTime={at} title={useBothZones(at)} className="nowrap">
-      {format(at, language, zone)}
+      {isSameDay
+        ? formatTimeOfDay(at, language, zone)
+        : formatDayAndTime(at, language, zone, withYear)}
     </time>
   );
 }

@@ -134,11 +134,12 @@ function plannedView({ silence, next }: Upcoming): PlannedSilenceView {
     ...(plan.kind === 'intervals' ? { timeIntervals: plan.names } : {}),
     comment,
     createdBy,
-    next: next.map(({ id, startsAtMs, endsAtMs, state = 'pending' }) => ({
+    next: next.map(({ id, startsAtMs, endsAtMs, state = 'pending', replacedBy }) => ({
       id,
       startsAt: toTimestamp(startsAtMs),
       ...(endsAtMs === undefined ? {} : { endsAt: toTimestamp(endsAtMs) }),
       state: state === 'expired' ? 'skipped' : state,
+      ...(replacedBy !== undefined && { state: 'replaced', replacedBy }),
     })),
   };
 }

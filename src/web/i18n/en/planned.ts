@@ -9,6 +9,7 @@ export const planned = {
   'planned.skipText':
     'Matching alerts will notify during this time. This cannot be undone, but you can create a silence instead. Other occurrences are not affected.',
   'planned.skipConfirm': 'Skip',
+  'planned.replaced': 'Replaced',
   'planned.skipped': 'Skipped',
   'planned.skippedNow': 'Skipped: notifications are sent during this occurrence of {name}',
 } as const;

@@ -9,6 +9,7 @@ export const planned = {
   'planned.skipText':
     '这段时间内，匹配的告警将照常通知。此操作无法撤销，但可以另行创建静默。其他时间不受影响。',
   'planned.skipConfirm': '跳过',
+  'planned.replaced': '已替换',
   'planned.skipped': '已跳过',
   'planned.skippedNow': '已跳过：{name} 的这次时段内将照常通知',
 };
