@@ -21,7 +21,7 @@ describe('extending a running maintenance window', () => {
   });
 
   it('cannot be repeated to keep the window active', () => {
-    expect(violatedRule(RULES, { ...WINDOW, endsAtMs: 1001 + DAY_MS }, DAY_MS)).toContain(
+    expect(violatedRule(RULES, { ...WINDOW, endsAtMs: 1001 + DAY_MS }, DAY_MS)?.message).toContain(
       'expected at most 1d after the planned end',
     );
   });

@@ -30,6 +30,11 @@ export interface SilenceDraft {
   readonly plannedEndMs?: number | undefined;
 }
 
+interface Violation {
+  readonly type: 'silenceTooLong' | 'silenceComment' | 'silenceMatchers';
+  readonly message: string;
+}
+
 export const silenceRulesSection: ExtensionSection<SilenceRules> = {
   key: 'silence_rules',
   schema: silenceRulesSchema,
@@ -57,36 +62,57 @@ function silenceRulesSchema(): Schema<SilenceRules | undefined> {
   });
 }
 
-/** Describes the first rule that a silence violates, or returns undefined. */
+/** The first rule that a silence violates, if any. */
 export function violatedRule(
   rules: SilenceRules,
   draft: SilenceDraft,
   nowMs: number,
-): string | undefined {
+): Violation | undefined {
   const { maxDurationMs } = rules;
   const { startsAtMs, endsAtMs, plannedEndMs } = draft;
   if (maxDurationMs !== undefined) {
     const expected = `expected at most ${formatPromDuration(maxDurationMs)} (silence_rules.max_duration)`;
     if (endsAtMs === undefined)
-      return `invalid silence duration: ${expected}; only admins can create open-ended or recurring silences`;
+      return {
+        type: 'silenceTooLong',
+        message: `invalid silence duration: ${expected}; only admins can create open-ended or recurring silences`,
+      };
     if (endsAtMs - Math.max(nowMs, startsAtMs ?? nowMs) > maxDurationMs)
-      return `invalid silence duration: ${expected}`;
+      return { type: 'silenceTooLong', message: `invalid silence duration: ${expected}` };
   }
   const violation = violatedContentRule(rules, draft);
   if (violation === undefined || plannedEndMs === undefined) return violation;
   if ((endsAtMs ?? Infinity) <= plannedEndMs + MAX_OVERRUN_MS) return undefined;
-  return `invalid silence end: expected at most ${formatPromDuration(MAX_OVERRUN_MS)} after the planned end of the maintenance window; ask an admin, or create a silence that follows silence_rules`;
+  return {
+    type: 'silenceTooLong',
+    message: `invalid silence end: expected at most ${formatPromDuration(MAX_OVERRUN_MS)} after the planned end of the maintenance window; ask an admin, or create a silence that follows silence_rules`,
+  };
 }
 
 function violatedContentRule(
-  { commentPattern, requireOneOf }: SilenceRules,
+  rules: SilenceRules,
   { matcherSets, comment }: SilenceDraft,
-): string | undefined {
+): Violation | undefined {
+  const { commentPattern, requireOneOf } = rules;
   if (commentPattern?.test(comment) === false)
-    return `invalid silence comment: expected a match for ${commentPattern.source} (silence_rules.comment_pattern)`;
-  const isSpecific = (matchers: readonly Matcher[]): boolean =>
-    requireOneOf.some((name) => pinnedValues(matchers, name)?.includes('') === false);
-  if (requireOneOf.length > 0 && !matcherSets.every(isSpecific))
-    return `invalid silence matchers: expected an exact value for ${requireOneOf.join(' or ')} (silence_rules.require_one_of)`;
+    return {
+      type: 'silenceComment',
+      message: `invalid silence comment: expected a match for ${commentPattern.source} (silence_rules.comment_pattern)`,
+    };
+  if (!matcherSets.every((matchers) => hasRequiredLabel(rules, matchers)))
+    return {
+      type: 'silenceMatchers',
+      message: `invalid silence matchers: expected an exact value for ${requireOneOf.join(' or ')} (silence_rules.require_one_of)`,
+    };
   return undefined;
+}
+
+export function hasRequiredLabel(
+  { requireOneOf }: SilenceRules,
+  matchers: readonly Matcher[],
+): boolean {
+  return (
+    requireOneOf.length === 0 ||
+    requireOneOf.some((name) => pinnedValues(matchers, name)?.includes('') === false)
+  );
 }

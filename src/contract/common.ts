@@ -33,7 +33,7 @@ export const ACKNOWLEDGEMENT_CHANNELS = ['page', 'link', 'api', 'chat'] as const
 
 const errorReasonSchema = model(
   'ErrorReason',
-  'The cause of a rejected schedule change, for translation.',
+  'The cause of a rejected change to a schedule or a silence, for translation.',
   () => ({
     type: oneOf([
       'absent',
@@ -46,6 +46,11 @@ const errorReasonSchema = model(
       'onCall',
       'pastEnd',
       'samePerson',
+      'silenceComment',
+      'silenceExpired',
+      'silenceMatchers',
+      'silenceScope',
+      'silenceTooLong',
       'tooFar',
       'tooLong',
       'tooMany',

@@ -8,6 +8,7 @@ import {
   boolean,
   described,
   fieldsOf,
+  flag,
   type Infer,
   integer,
   labels,
@@ -27,6 +28,12 @@ export type SilenceSort = (typeof SILENCE_SORTS)[number];
 const MAX_MATCHERS = 200;
 const MAX_PREVIEW_ALERTS = 500;
 const MAX_EXPIRE_IDS = 1000;
+export const MAX_RELATED_SILENCES = 10;
+const MAX_DURATION_MS = 100 * 366 * 86_400_000;
+
+const matcher = z.object({ name: labelName, operator: z.enum(OPERATORS), value: labelValue });
+const matchers = z.array(matcher).check(z.minLength(1), z.maxLength(MAX_MATCHERS));
+const furtherMatchers = z.optional(z.array(matchers).check(z.maxLength(MAX_RELATED_SILENCES)));
 
 const seenAlerts = z.object({
   filter: z.optional(z.array(labelValue).check(z.maxLength(MAX_MATCHERS))),
@@ -39,9 +46,8 @@ const seenAlerts = z.object({
 export type SeenAlerts = Infer<typeof seenAlerts>;
 
 export const previewRequest = z.object({
-  matchers: z
-    .array(z.object({ name: labelName, operator: z.enum(OPERATORS), value: labelValue }))
-    .check(z.minLength(1), z.maxLength(MAX_MATCHERS)),
+  matchers,
+  also: described(furtherMatchers, 'The matchers of further silences, whose alerts are included.'),
   limit: described(
     z.optional(z.int().check(z.minimum(0), z.maximum(MAX_PREVIEW_ALERTS))),
     'Number of alerts to return. Defaults to 50.',
@@ -52,6 +58,35 @@ export const previewRequest = z.object({
   ),
 });
 export type PreviewRequest = Infer<typeof previewRequest>;
+
+export const saveSilenceRequest = z.object({
+  key: described(
+    z.string().check(z.minLength(1), z.maxLength(100)),
+    'A random idempotency key. A request with a known key edits the silence that the first one created.',
+  ),
+  id: described(
+    z.optional(z.string().check(z.maxLength(64))),
+    'The silence to edit. Omitted fields keep their values.',
+  ),
+  matchers: z.optional(z.array(matcher).check(z.minLength(1))),
+  also: described(
+    furtherMatchers,
+    'The matchers of further silences, which are created as `related` ones.',
+  ),
+  startsAt: described(
+    z.optional(timestamp()),
+    'Defaults to now, as does a time in the past. An active silence then keeps its start, unless its matchers change.',
+  ),
+  endsAt: z.optional(timestamp()),
+  durationMs: described(
+    z.optional(z.int().check(z.minimum(1), z.maximum(MAX_DURATION_MS))),
+    'Instead of `endsAt`. Counts from the start or from now, whichever is later.',
+  ),
+  createdBy: z.optional(z.string()),
+  comment: z.optional(z.string()),
+  annotations: z.optional(labels()),
+});
+export type SaveSilenceRequest = Infer<typeof saveSilenceRequest>;
 
 export const expireRequest = z.object({
   ids: z
@@ -76,6 +111,10 @@ export const silenceViewSchema = model('SilenceView', 'A silence.', () => ({
   alerts: optional(
     integer(),
     'Number of matching firing alerts. Counted for at most 100 pending or expired silences.',
+  ),
+  related: optional(
+    array(z.object({ id: string(), matcherSets: array(array(matcherViewSchema)) })),
+    'The unexpired silences that were created with this one, for other addresses of a machine. Only in lists.',
   ),
 }));
 export type SilenceView = Infer<typeof silenceViewSchema>;
@@ -102,6 +141,24 @@ const contradictionSchema = model(
   }),
 );
 
+const machineAddressSchema = model(
+  'MachineAddress',
+  'Another name that alerts use for a machine.',
+  () => ({
+    kind: described(
+      oneOf(['node', 'instance', 'ports']),
+      '`ports` covers all ports of the instance in the request.',
+    ),
+    name: string(),
+    matchers: array(matcherViewSchema, 'Its silence.'),
+    added: array(
+      matcherViewSchema,
+      'Selects the alerts that its silence adds to those of the request.',
+    ),
+  }),
+);
+export type MachineAddress = Infer<typeof machineAddressSchema>;
+
 export const previewResponseSchema = model(
   'PreviewResponse',
   'The alerts that a silence would mute.',
@@ -110,6 +167,13 @@ export const previewResponseSchema = model(
     of: integer('Number of firing alerts.'),
     matchesEverything: boolean('Whether every matcher accepts arbitrary values.'),
     contradiction: optional(contradictionSchema),
+    forbidden: flag(
+      'The grants of the client or `silence_rules.require_one_of` reject the matchers.',
+    ),
+    addresses: optional(
+      array(machineAddressSchema),
+      'Set if the matchers select a whole node or instance: its other addresses that the client may silence.',
+    ),
     unseen: optional(
       integer(),
       'Number of matching alerts outside the `seen` list. They come first in `page`.',
@@ -118,6 +182,18 @@ export const previewResponseSchema = model(
   }),
 );
 export type PreviewResponse = Infer<typeof previewResponseSchema>;
+
+export const expirePreviewSchema = model(
+  'ExpirePreview',
+  'The effect of expiring silences now.',
+  () => ({
+    unmuted: integer('Number of firing alerts that only these silences mute.'),
+    stillMuted: integer(
+      'Number of their alerts that another silence, an inhibition or a time interval also mutes.',
+    ),
+  }),
+);
+export type ExpirePreview = Infer<typeof expirePreviewSchema>;
 
 export const expireResponseSchema = model(
   'ExpireResponse',

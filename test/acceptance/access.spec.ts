@@ -134,6 +134,7 @@ describe('every route', () => {
     [READERS]: [
       `POST ${EXT}/explain`,
       `POST ${EXT}/silences/preview`,
+      `POST ${EXT}/silences/expire/preview`,
       `POST ${EXT}/escalations/preview`,
       `POST ${EXT}/schedules/{name}/overrides/{id}/preview`,
       `POST ${EXT}/schedules/{name}/swaps/{id}/preview`,
@@ -144,6 +145,7 @@ describe('every route', () => {
       'POST /api/v2/silences',
       'DELETE /api/v2/silence/{silenceID}',
       'DELETE /api/v1/silence/{id}',
+      `POST ${EXT}/silences`,
       `POST ${EXT}/silences/expire`,
       `PUT ${EXT}/silences/named/{name}`,
       `PUT ${EXT}/schedules/{name}/overrides/{id}`,
@@ -262,6 +264,7 @@ describe('every route', () => {
     return {
       'POST /api/v2/silences': [undefined, silence],
       'DELETE /api/v2/silence/{silenceID}': [`/api/v2/silence/${silenceID}`],
+      [`POST ${EXT}/silences`]: [undefined, { key: 'web', id: silenceID, comment: 'mine' }],
       [`POST ${EXT}/silences/expire`]: [undefined, { ids: [silenceID] }],
       [`PUT ${EXT}/silences/named/{name}`]: [undefined, named],
       [`PUT ${EXT}/schedules/{name}/overrides/{id}`]: [undefined, override],

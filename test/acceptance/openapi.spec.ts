@@ -167,6 +167,8 @@ it('documents the responses of every operation', async () => {
   await call('DELETE /schedules/{name}/overrides/{id}', 204, override);
   for (const [path, { get }] of Object.entries(document.paths))
     if (get !== undefined && !called.has(`GET ${path}`)) await call(`GET ${path}`, 200);
+  await call('POST /silences', 200, { body: { key: 'a', id: silenceId, comment: 'edited' } });
+  await call('POST /silences/expire/preview', 200, { body: { ids: [silenceId] } });
   await call('POST /silences/expire', 200, { body: { ids: [silenceId, 'unknown'] } });
   await call('DELETE /silences/named/{name}', 204, { target: named.target });
   await call('POST /acknowledgements/{id}/updates', 200, {

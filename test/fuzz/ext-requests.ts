@@ -92,6 +92,18 @@ const bodies = {
     }),
     junk,
   ),
+  silences: fc.oneof(
+    fc.record(
+      {
+        key: text,
+        matchers: fc.array(matcher, { maxLength: 3 }),
+        durationMs: fc.integer(),
+        startsAt: text,
+      },
+      { requiredKeys: ['key', 'matchers'] },
+    ),
+    junk,
+  ),
   'silences/expire': fc.oneof(fc.record({ ids: fc.array(text, { maxLength: 3 }) }), junk),
 };
 

@@ -104,7 +104,8 @@ describe('the silence form', () => {
   it("lists the alerts of a node's address, but does not silence them unasked", async () => {
     const page = await openForm('{cluster="eu-1",node="worker-3"}');
     await page.getByLabel('Also silence instance 10.0.1.3').waitFor();
-    expect(await page.locator('.second-silence li').allInnerTexts()).toEqual([
+    await page.getByText('This mutes 2 more alerts').waitFor();
+    expect(await page.locator('.other-silence li').allInnerTexts()).toEqual([
       `${FULL} critical · 10.0.1.3:9100 (/var)`,
       'NodeFilesystemFilesFillingUp warning · 10.0.1.3:9100 (/)',
     ]);
@@ -124,19 +125,36 @@ describe('the silence form', () => {
     expect(await silenced()).toEqual(OF_MACHINE);
   });
 
-  it('retries only the second silence if that one fails', async () => {
-    const page = await openForm('node="worker-3"');
-    let posts = 0;
-    await page.route('**/api/v2/silences', (route) =>
-      ++posts === 2 ? route.fulfill({ status: 503, body: 'busy' }) : route.continue(),
-    );
-    await page.getByLabel('Also silence instance').check();
-    await page.getByRole('button', { name: 'Silence 5 alerts for 2h' }).click();
-    await page.getByText('The first silence was created, but not the second').waitFor();
+  it('does not take the host of a central exporter for the node that it reports on', async () => {
+    const consul = { job: 'consul', instance: 'mon-1:9107' };
+    await world.post([
+      alertOf('A', { ...consul, node: 'web-2' }),
+      alertOf('B', { instance: 'web-2:9100' }),
+      alertOf('C', { instance: 'mon-1:9100' }),
+    ]);
+    const page = await openForm('node="web-2"');
+    await page.getByText('Alerts that use another name for this machine still notify.').waitFor();
+    expect(await page.locator('.other-silence label').allInnerTexts()).toEqual([
+      'Also silence instance web-2',
+    ]);
+    await page.getByLabel('Also silence').check();
     await page.getByRole('button', { name: 'Silence 2 alerts for 2h' }).click();
-    await page.locator('.facts').waitFor();
-    expect(await silenced()).toEqual(OF_MACHINE);
-    expect(await getJson(`${world.server.url}/api/v2/silences`)).toHaveLength(2);
+    await page.getByText('2 silences created').waitFor();
+    expect(await silenced()).toEqual(['A', 'B']);
+  });
+
+  it("covers the other ports of an instance's host", async () => {
+    await world.post([
+      alertOf('A', { node: 'app-1' }),
+      alertOf('B', { instance: 'app-1:9100' }),
+      alertOf('C', { instance: 'app-1:9187' }),
+    ]);
+    const page = await openForm('instance="app-1:9100"');
+    await page.getByLabel('Also silence node app-1').check();
+    await page.getByLabel('Also silence all ports of app-1').check();
+    await page.getByRole('button', { name: 'Silence 3 alerts for 2h' }).click();
+    await page.getByText('3 silences created').waitFor();
+    expect(await silenced()).toEqual(['A', 'B', 'C']);
   });
 
   it('drops the second silence when the matchers change', async () => {

@@ -1,7 +1,12 @@
 import type { FastifyRequest } from 'fastify';
 import type { Identity } from '../../access/identity.ts';
 import type { Permissions } from '../../access/permissions.ts';
-import { type SilenceDraft, type SilenceRules, violatedRule } from '../../access/silence-rules.ts';
+import {
+  hasRequiredLabel,
+  type SilenceDraft,
+  type SilenceRules,
+  violatedRule,
+} from '../../access/silence-rules.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { messageOf } from '../../base/errors.ts';
 import { createMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
@@ -90,9 +95,16 @@ export class Caller {
       throw this.#reject(
         403,
         `silence is outside your scope: add ${scope.describeMissing(outside)}`,
-      );
+      ).withReason({ type: 'silenceScope' });
     const violation = this.rules && violatedRule(this.rules, { ...draft, matcherSets }, nowMs);
-    if (violation !== undefined) throw this.#reject(400, violation);
+    if (violation !== undefined)
+      throw this.#reject(400, violation.message).withReason({ type: violation.type });
+  }
+
+  /** Whether the client's scope and the silence rules allow a silence with these matchers. */
+  maySilence(matchers: readonly Matcher[]): boolean {
+    const isInScope = this.#scope?.coversMatchers(matchers) ?? true;
+    return isInScope && (this.rules === undefined || hasRequiredLabel(this.rules, matchers));
   }
 
   /** Checks that the client may edit or expire a stored silence. `name` is its ID or name. */

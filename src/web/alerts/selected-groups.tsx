@@ -4,6 +4,7 @@ import { withGrant } from '../access/grants.ts';
 import { usePermissions } from '../access/use-permissions.ts';
 import type { AlertGroup, AlertsResponse } from '../../contract/alerts.ts';
 import { isBroad } from '../base/matchers.ts';
+import { randomId } from '../base/random-id.ts';
 import { settleEach } from '../base/settle-each.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { fetchGroups, MAX_PAGE_SIZE } from '../queries/alerts.ts';
@@ -112,6 +113,7 @@ function useGroupSilences(): (rows: readonly ChosenGroup[]) => Promise<readonly 
     const { alerts } = await fetchPreview({ matchers, limit: 0 });
     return {
       id: group.id,
+      key: randomId(),
       name,
       matchers,
       alerts,

@@ -46,6 +46,19 @@ export function goTo(href: string, how: 'push' | 'replace' = 'push', state: unkn
   window.dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
+/** The `history.state` of an entry that the tab has loaded, as opposed to navigated to within the web UI. */
+const LOADED = 'loaded';
+
+export function markLoadedEntry(): void {
+  if (window.history.state === null) window.history.replaceState(LOADED, '');
+}
+
+/** Returns to the previous page of the web UI, or opens `fallback` if a link from elsewhere opened this one. */
+export function goBack(fallback: string): void {
+  if (window.history.state === LOADED) goTo(fallback, 'replace');
+  else window.history.back();
+}
+
 export function useHash(): string {
   return useSyncExternalStore(subscribe, () => window.location.hash);
 }

@@ -8,9 +8,11 @@ import {
 import type { AuditEntry } from '../../contract/audit.ts';
 import type { PlannedSilencesResponse } from '../../contract/planned-silences.ts';
 import type {
+  ExpirePreview,
   ExpireResponse,
   PreviewResponse,
   PreviewRequest,
+  SaveSilenceRequest,
   SilenceDetail,
   SilencesResponse,
   SilenceSort,
@@ -18,7 +20,6 @@ import type {
   SilenceView,
 } from '../../contract/silences.ts';
 import { getJson, postJson, type Query } from '../base/http.ts';
-import type { Matcher } from '../base/matchers.ts';
 import type { AlertSelection } from './alerts.ts';
 import { EXT } from './client.ts';
 
@@ -92,8 +93,7 @@ export function useSilenceAudit(id: string): UseQueryResult<readonly AuditEntry[
  * response also counts the alerts outside that list.
  */
 export function usePreview(
-  matchers: readonly Matcher[],
-  limit: number,
+  wanted: Omit<PreviewRequest, 'seen'>,
   list?: AlertSelection,
 ): UseQueryResult<PreviewResponse> {
   const seen = list && {
@@ -106,10 +106,10 @@ export function usePreview(
       : { acknowledged: list.acknowledged ? ('true' as const) : ('false' as const) }),
     text: list.texts,
   };
-  const request: PreviewRequest = { matchers, limit, ...(seen === undefined ? {} : { seen }) };
+  const request: PreviewRequest = { ...wanted, ...(seen === undefined ? {} : { seen }) };
   return useQuery({
     queryKey: ['alerts', 'preview', request],
-    enabled: matchers.length > 0,
+    enabled: wanted.matchers.length > 0,
     queryFn: ({ signal }) => fetchPreview(request, signal),
   });
 }
@@ -121,31 +121,18 @@ export function fetchPreview(
   return postJson<PreviewResponse>(`${EXT}/silences/preview`, request, signal);
 }
 
-/** A new silence, or an update if `id` is set. */
-export interface SilenceDraft {
-  readonly id?: string;
-  readonly matchers: readonly Matcher[];
-  readonly startsAt: string;
-  readonly endsAt: string;
-  readonly createdBy: string;
-  readonly comment: string;
-  readonly annotations: Readonly<Record<string, string>>;
+export function saveSilence(request: SaveSilenceRequest): Promise<SilenceView> {
+  return postJson<SilenceView>(`${EXT}/silences`, request);
 }
 
-/**
- * Creates or updates a silence and returns its ID, which is new if the update replaced the silence.
- */
-export async function saveSilence({ matchers, ...draft }: SilenceDraft): Promise<string> {
-  const body = {
-    ...draft,
-    matchers: matchers.map(({ name, operator, value }) => ({
-      name,
-      value,
-      isRegex: operator.endsWith('~'),
-      isEqual: operator.startsWith('='),
-    })),
-  };
-  return (await postJson<{ silenceID: string }>('api/v2/silences', body)).silenceID;
+export function useExpirePreview(ids: readonly string[]): UseQueryResult<ExpirePreview> {
+  return useQuery({
+    queryKey: ['alerts', 'expire preview', ids],
+    queryFn: ({ signal }) =>
+      postJson<ExpirePreview>(`${EXT}/silences/expire/preview`, { ids }, signal),
+    gcTime: 0,
+    placeholderData: () => undefined,
+  });
 }
 
 /** @throws Error that names the silences that could not be expired */

@@ -5,7 +5,10 @@ import { WarningBox } from '../ui/warning-box.tsx';
 import type { Affected } from './use-affected.ts';
 
 /** Warns that no alert can satisfy the matchers of a silence. The silence can still be saved. */
-export function ContradictionWarning({ preview, matchers }: Affected): ReactElement | null {
+export function ContradictionWarning({
+  preview,
+  matchers,
+}: Omit<Affected, 'isOld'>): ReactElement | null {
   const t = useT();
   const contradiction = preview.data?.contradiction;
   // Without matchers, the query is disabled and keeps its previous response.

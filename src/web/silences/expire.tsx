@@ -1,12 +1,14 @@
+import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { expireSilences } from '../queries/silences.ts';
+import { expireSilences, useExpirePreview } from '../queries/silences.ts';
 import { showDialog } from '../ui/dialog.tsx';
 import { FormDialog } from '../ui/form/form.tsx';
 import { Icon } from '../ui/icons.tsx';
+import { RelatedSilences } from './related-silences.tsx';
 import { nameOfSilence, SilenceMatchers } from './silence-matchers.tsx';
 
 interface ExpireProps {
@@ -34,17 +36,22 @@ export function ExpireButton(props: ExpireProps): ReactElement {
 /** The matchers of a silence never change, so its ID identifies what the user saw. */
 function ExpireDialog({ silences, onDone }: ExpireProps): ReactElement {
   const t = useT();
-  const n = silences.length;
-  const active = silences.filter(({ state }) => state === 'active');
-  const alerts = active.reduce((sum, one) => sum + (one.alerts ?? 0), 0);
+  const [also, setAlso] = useState<readonly string[]>([]);
+  const related = new Map(silences.flatMap((one) => one.related ?? []).map((one) => [one.id, one]));
+  for (const { id } of silences) related.delete(id);
+  const ids = [...silences.map(({ id }) => id), ...also];
+  const { unmuted = 0, stillMuted = 0 } = useExpirePreview(ids).data ?? {};
   const expire = async (): Promise<string> => {
-    await expireSilences(silences.map(({ id }) => id));
+    await expireSilences(ids);
     onDone?.();
-    return t('expire.done', { n, name: silences.slice(0, 1).map(nameOfSilence).join() });
+    return t('expire.done', {
+      n: ids.length,
+      name: silences.slice(0, 1).map(nameOfSilence).join(),
+    });
   };
   return (
     <FormDialog
-      title={t('expire.title', { n })}
+      title={t('expire.title', { n: silences.length })}
       submitLabel={t('expire.confirm')}
       isDangerous
       onSubmit={expire}
@@ -58,7 +65,14 @@ function ExpireDialog({ silences, onDone }: ExpireProps): ReactElement {
           </li>
         ))}
       </ul>
-      {alerts > 0 && <p>{t('expire.text', { n: alerts })}</p>}
+      <RelatedSilences
+        related={[...related.values()]}
+        action="expire"
+        chosen={also}
+        onChange={setAlso}
+      />
+      {unmuted > 0 && <p>{t('expire.unmuted', { n: unmuted })}</p>}
+      {stillMuted > 0 && <p>{t('expire.stillMuted', { n: stillMuted })}</p>}
     </FormDialog>
   );
 }

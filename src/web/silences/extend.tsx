@@ -1,60 +1,46 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
 import { serverNow } from '../base/now.ts';
+import { randomId } from '../base/random-id.ts';
 import { HOUR_MS } from '../base/time.ts';
 import { expireSilences, fetchSilence, saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { showToast, UNDO_MS } from '../shell/toasts.tsx';
+import { showDialog } from '../ui/dialog.tsx';
+import { FormDialog } from '../ui/form/form.tsx';
 import { useAction } from '../ui/form/use-action.ts';
 import { Icon } from '../ui/icons.tsx';
 import { useClockText } from '../ui/time.tsx';
+import { RelatedSilences } from './related-silences.tsx';
 import { nameOfSilence } from './silence-matchers.tsx';
 
 /** The ends before and after one or more consecutive clicks. */
 interface Extension {
   readonly from: string;
   readonly to: string;
-  readonly atMs: number;
+  /** Undefined until the server has confirmed it. */
+  readonly atMs?: number;
 }
+
+type Extend = (ids: readonly string[]) => Promise<void>;
 
 /** Adds an hour to the current end of a silence, and offers to undo that. */
 export function ExtendButton({ silence }: { readonly silence: SilenceView }): ReactElement {
   const t = useT();
-  const clock = useClockText();
-  const last = useRef<Extension>(undefined);
-  const name = nameOfSilence(silence);
-  /** Saving an expired silence would create a new one. */
-  const current = async (): Promise<SilenceView> => {
-    const found = await fetchSilence(silence.id);
-    if (found === null || found.state === 'expired') throw new Error(t('extend.expired', { name }));
-    return found;
-  };
-  const undo = useAction(async ({ from, to }: Extension) => {
-    const found = await current();
-    if (found.endsAt !== to) throw new Error(t('extend.changed', { name }));
-    await (Date.parse(from) > serverNow() ? setEnd(found, from) : expireSilences([found.id]));
-    return t('extend.undone', { at: clock(from), name });
-  });
-  const extend = useAction(async () => {
-    const found = await current();
-    const to = new Date(Date.parse(found.endsAt) + HOUR_MS).toISOString();
-    await setEnd(found, to);
-    const atMs = serverNow();
-    const before = last.current;
-    const isRepeat = before?.to === found.endsAt && atMs - before.atMs < UNDO_MS;
-    const extension = { from: isRepeat ? before.from : found.endsAt, to, atMs };
-    last.current = extension;
-    const onUndo = (): void => undo(extension);
-    showToast('good', t('extend.done', { at: clock(to), name }), { key: found.id, onUndo });
-  });
+  const extend = useExtend(nameOfSilence(silence));
+  const extendOne = useAction(() => extend([silence.id]));
   return (
     <ActionButton
       on={{ matcherSets: silence.matcherSets }}
       className="button button-small"
       title={t('extend.title')}
-      onClick={extend}
+      onClick={({ detail: clicks }) => {
+        if (clicks > 1) return;
+        if (silence.related === undefined) extendOne();
+        else showDialog(<ExtendDialog silence={silence} extend={extend} />);
+      }}
     >
       <Icon name="clock" size={14} />
       {t('extend.button')}
@@ -62,15 +48,63 @@ export function ExtendButton({ silence }: { readonly silence: SilenceView }): Re
   );
 }
 
-function setEnd(silence: SilenceView, endsAt: string): Promise<string> {
-  const { id, matcherSets, startsAt, createdBy, comment, annotations } = silence;
-  return saveSilence({
-    id,
-    matchers: matcherSets[0] ?? [],
-    startsAt,
-    endsAt,
-    createdBy,
-    comment,
-    annotations,
+function ExtendDialog({
+  silence,
+  extend,
+}: {
+  readonly silence: SilenceView;
+  readonly extend: Extend;
+}): ReactElement {
+  const t = useT();
+  const [also, setAlso] = useState<readonly string[]>([]);
+  return (
+    <FormDialog
+      title={t('extend.title')}
+      submitLabel={t('extend.button')}
+      onSubmit={() => extend([silence.id, ...also])}
+    >
+      <p className="dialog-text">{nameOfSilence(silence)}</p>
+      <RelatedSilences related={silence.related} action="extend" chosen={also} onChange={setAlso} />
+    </FormDialog>
+  );
+}
+
+/** After a failure, the next call repeats the extensions instead of adding another hour. */
+function useExtend(ownName: string): Extend {
+  const t = useT();
+  const clock = useClockText();
+  const last = useRef(new Map<string, Extension>());
+  const current = async (id: string): Promise<SilenceView> => {
+    const found = await fetchSilence(id);
+    if (found !== null && found.state !== 'expired') return found;
+    throw new Error(t('extend.expired', { name: found ? nameOfSilence(found) : ownName }));
+  };
+  const undo = useAction(async (id: string, { from, to }: Extension) => {
+    const found = await current(id);
+    const name = nameOfSilence(found);
+    if (found.endsAt !== to) throw new Error(t('extend.changed', { name }));
+    await (Date.parse(from) > serverNow()
+      ? saveSilence({ key: randomId(), id, endsAt: from })
+      : expireSilences([id]));
+    return t('extend.undone', { at: clock(from), name });
   });
+  const extendOne = async (found: SilenceView): Promise<readonly [SilenceView, Extension]> => {
+    const { id, endsAt } = found;
+    const before = last.current.get(id);
+    const isOwnEnd = before?.to === endsAt;
+    if (isOwnEnd && before.atMs === undefined) return [found, before];
+    const isRepeat = isOwnEnd && serverNow() - (before.atMs ?? 0) < UNDO_MS;
+    const to = new Date(Date.parse(endsAt) + HOUR_MS).toISOString();
+    const extension = { from: isRepeat ? before.from : endsAt, to };
+    last.current.set(id, extension);
+    return [await saveSilence({ key: randomId(), id, endsAt: to }), extension];
+  };
+  return async (ids) => {
+    const silences = await Promise.all(ids.map(current));
+    for (const [found, extension] of await Promise.all(silences.map(extendOne))) {
+      last.current.set(found.id, { ...extension, atMs: serverNow() });
+      const text = t('extend.done', { at: clock(extension.to), name: nameOfSilence(found) });
+      showToast('good', text, { key: found.id, onUndo: () => undo(found.id, extension) });
+    }
+  };
 }

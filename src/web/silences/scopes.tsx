@@ -27,7 +27,7 @@ export interface ScopesProps {
 export function Scopes({ alert, linked, draft, onChange }: ScopesProps): ReactElement {
   const t = useT();
   const { scopes: granted } = usePermissions();
-  const sample = usePreview(linked, SAMPLE_SIZE).data?.page ?? [];
+  const sample = usePreview({ matchers: linked, limit: SAMPLE_SIZE }).data?.page ?? [];
   const labels = alert?.labels;
   const scopes = scopesOf(linked, {
     labels,
@@ -83,7 +83,8 @@ export function Scopes({ alert, linked, draft, onChange }: ScopesProps): ReactEl
 /** Names the alerts that a node or instance scope silences, because a phone shows the preview only below the form. */
 function MachineNote({ scope }: { readonly scope: Scope }): ReactElement {
   const t = useT();
-  const { page = [], alerts = 0 } = usePreview(scope.matchers, SAMPLE_SIZE).data ?? {};
+  const { page = [], alerts = 0 } =
+    usePreview({ matchers: scope.matchers, limit: SAMPLE_SIZE }).data ?? {};
   const names = new Set(page.map(({ labels }) => labels['alertname'] ?? t('alerts.noName')));
   const firing = [...names, ...(alerts > page.length ? ['…'] : [])].join(', ');
   return (
@@ -128,10 +129,11 @@ function ScopeButton({
   readonly scope: Scope;
   readonly isChosen: boolean;
   readonly onChoose: () => void;
-}): ReactElement {
+}): ReactElement | null {
   const t = useT();
   const count = useCount();
-  const preview = usePreview(scope.matchers, 0);
+  const preview = usePreview({ matchers: scope.matchers, limit: 0 });
+  if (preview.data?.forbidden && !isChosen) return null;
   return (
     <button type="button" className="preset scope" aria-pressed={isChosen} onClick={onChoose}>
       <span>{t(`scope.${scope.kind}`, { name: visibleText(scope.name ?? '') })}</span>

@@ -4,6 +4,8 @@ import type { ReactElement } from 'react';
 import { SilenceLimits } from '../access/silence-limits.tsx';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type { SilenceView } from '../../contract/silences.ts';
+import { silenceHref } from '../alerts/alerts-url.ts';
+import { goBack } from '../base/hash-route.ts';
 import { useNow } from '../base/now.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
@@ -21,10 +23,11 @@ import {
   type Draft,
   type DraftProblem,
 } from './draft.ts';
+import { OtherAddresses } from './other-addresses.tsx';
 import { Preview } from './preview.tsx';
-import { SecondSilenceOffer } from './second-silence.tsx';
+import { RelatedSilences } from './related-silences.tsx';
 import { TextFields } from './text-fields.tsx';
-import { type Affected, useAddedBySecond, useAffected } from './use-affected.ts';
+import { type Affected, useAffected } from './use-affected.ts';
 import { useSave } from './use-save.ts';
 import { MatcherFields } from './matcher-fields.tsx';
 import { When } from './when.tsx';
@@ -62,8 +65,7 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
   const { values: draft, current, question, forget } = editor;
   const affected = useAffected(draft, from);
   const isNew = draft.id === undefined && question === undefined;
-  const added = useAddedBySecond(draft);
-  const createLabel = useCreateLabel(draft, added ? [affected, added] : [affected]);
+  const createLabel = useCreateLabel(draft, affected);
   const leave = (to: () => void) => (): void => {
     forget();
     to();
@@ -73,10 +75,14 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
       <Form
         submitLabel={isNew ? createLabel : t('silences.save')}
         onSubmit={useSave(editor)}
-        onCancel={leave(() => window.history.back())}
+        onCancel={leave(() => goBack(start.id === undefined ? '#/alerts' : silenceHref(start.id)))}
       >
         <h1>{t(isNew ? 'silences.new' : 'silences.change')}</h1>
-        <EditQuestion of={editor} ended={t('silence.hasExpired')} recreate={t('silence.asNew')}>
+        <EditQuestion
+          of={editor}
+          ended={t('rejected.silenceExpired')}
+          recreate={t('silence.asNew')}
+        >
           {visibleText(`${current.comment} — ${current.createdBy}`)} · {t('silence.ends')}{' '}
           {current.endMs !== undefined && <Time at={new Date(current.endMs).toISOString()} />}
         </EditQuestion>
@@ -96,26 +102,18 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
       <section className="silence-preview" aria-label={t('preview.title')}>
         <h2>{t('preview.title')}</h2>
         <Preview {...affected} />
-        {added !== undefined && (
-          <>
-            <h2 className="second-preview">{t('second.title')}</h2>
-            <Preview {...added} />
-          </>
-        )}
       </section>
     </div>
   );
 }
 
 /** States the effect, if the silences affect any alerts at once. */
-function useCreateLabel(draft: Draft, previews: readonly Affected[]): string {
+function useCreateLabel(draft: Draft, { preview, isOld }: Affected): string {
   const t = useT();
   const language = useLanguage();
   const nowMs = useNow();
   const { startMs, endMs } = timesOf(draft, nowMs);
-  const alerts = previews.some(({ isOld }) => isOld)
-    ? 0
-    : previews.reduce((sum, { preview }) => sum + (preview.data?.alerts ?? 0), 0);
+  const alerts = isOld ? 0 : (preview.data?.alerts ?? 0);
   if (alerts === 0 || startMs > nowMs || endMs <= startMs) return t('silences.create');
   return t('silences.createFor', { n: alerts, time: formatDuration(endMs - startMs, language) });
 }
@@ -151,7 +149,9 @@ function Fields({
         onChange={change}
       />
       <ContradictionWarning {...affected} />
-      {draft.id === undefined && <SecondSilenceOffer draft={draft} onChange={change} />}
+      {draft.id === undefined && (
+        <OtherAddresses draft={draft} matchers={affected.matchers} onChange={change} />
+      )}
       {(problems.includes('matchesAll') || confirmedAll) && (
         <WarningBox>
           <strong>{t('draft.matchesAll')}</strong>
@@ -171,6 +171,12 @@ function Fields({
         tried={tried}
         problem={errorFor('invalidTime', 'endsBeforeStart', 'endsInPast')}
         onChange={change}
+      />
+      <RelatedSilences
+        related={draft.saved?.related}
+        action="end"
+        chosen={draft.alsoEnding ?? []}
+        onChange={(alsoEnding) => change({ alsoEnding })}
       />
       <TextFields draft={draft} start={current} problem={errorFor('noComment')} onChange={change} />
     </>

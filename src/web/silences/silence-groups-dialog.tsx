@@ -2,7 +2,6 @@ import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { SilenceLimits } from '../access/silence-limits.tsx';
 import type { Matcher } from '../base/matchers.ts';
-import { serverNow } from '../base/now.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { saveSilence } from '../queries/silences.ts';
@@ -22,6 +21,8 @@ import { SilenceMatchers } from './silence-matchers.tsx';
 
 /** The silence for one row of the alert list. */
 export interface GroupSilence extends BatchItem {
+  /** The idempotency key of its request. */
+  readonly key: string;
   readonly matchers: readonly Matcher[];
   /** The number of firing alerts that it matches. */
   readonly alerts: number;
@@ -37,15 +38,8 @@ export function SilenceGroupsDialog(source: BatchSource<GroupSilence>): ReactEle
   const { items, loadError, send } = useBatch(source);
   const [durationMs, setDurationMs] = useState(DEFAULT_DURATION_MS);
   const [comment, setComment] = useState('');
-  const create = ({ matchers }: GroupSilence): Promise<string> =>
-    saveSilence({
-      matchers,
-      startsAt: new Date(serverNow()).toISOString(),
-      endsAt: new Date(serverNow() + durationMs).toISOString(),
-      createdBy,
-      comment: comment.trim(),
-      annotations: {},
-    });
+  const create = ({ key, matchers }: GroupSilence): Promise<unknown> =>
+    saveSilence({ key, matchers, durationMs, createdBy, comment: comment.trim() });
   const submit = (): Promise<void> =>
     send({
       request: create,

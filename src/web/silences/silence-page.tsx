@@ -11,6 +11,7 @@ import { LinkedText } from '../ui/linked-text.tsx';
 import { BackLink } from '../ui/list/back-link.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { Age, Countdown, Time } from '../ui/time.tsx';
+import { ContradictionWarning } from './contradiction-warning.tsx';
 import { Preview } from './preview.tsx';
 import { SilenceAudit } from './silence-audit.tsx';
 import { SilenceMatchers } from './silence-matchers.tsx';
@@ -35,8 +36,8 @@ export function SilencePage({ route }: { readonly route: HashRoute }): ReactElem
 function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactElement {
   const t = useT();
   usePageTitle(silence.comment === '' ? undefined : `${t('silence.title')}: ${silence.comment}`);
-  const matchers = silence.matcherSets[0] ?? [];
-  const preview = usePreview(matchers, 50);
+  const [matchers = [], ...also] = silence.matcherSets;
+  const preview = usePreview({ matchers, also, limit: 50 });
   return (
     <div className="page page-narrow">
       <BackLink to="silences" />
@@ -47,6 +48,7 @@ function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactEl
         </h1>
         <SilenceButtons silence={silence} />
       </div>
+      {also.length === 0 && <ContradictionWarning preview={preview} matchers={matchers} />}
       <div className="card">
         <SilenceMatchers sets={silence.matcherSets} />
         <dl className="facts">

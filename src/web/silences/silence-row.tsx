@@ -101,7 +101,14 @@ function Remaining({ of }: { readonly of: SilenceView }): ReactElement {
             <Countdown to={at} />
           </strong>{' '}
           <span className="soft">
-            (<Time at={at} />)
+            (<Time at={at} />
+            {!isActive && (
+              <>
+                {' '}
+                – <Time at={of.endsAt} />
+              </>
+            )}
+            )
           </span>
         </span>
       );

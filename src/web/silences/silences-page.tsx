@@ -4,7 +4,7 @@ import { ActionLink } from '../access/action.tsx';
 import { usePermissions } from '../access/use-permissions.ts';
 import type { SilenceView } from '../../contract/silences.ts';
 import { goTo, type HashRoute } from '../base/hash-route.ts';
-import { ALL_ALERTS } from '../queries/alerts.ts';
+import { ALL_ALERTS, MAX_PAGE_SIZE } from '../queries/alerts.ts';
 import { fetchSilences, type SilenceListing, useSilencePages } from '../queries/silences.ts';
 import { useCount, useT } from '../i18n/i18n.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
@@ -28,8 +28,6 @@ import {
 import './silences.css';
 
 const ROW_HEIGHT = 84;
-/** The API's maximum page size. */
-const MAX_SELECT_ALL = 500;
 
 /** Lists silences by state, filtered and sorted according to the URL. */
 export function SilencesPage({ route }: { readonly route: HashRoute }): ReactElement {
@@ -123,10 +121,10 @@ function Listed({
   const total = data.pages[0]?.counts[state] ?? 0;
   const loadAll = async (): Promise<readonly SilenceView[]> => {
     const all = hasNextPage
-      ? (await fetchSilences({ ...listing, limit: MAX_SELECT_ALL })).page
+      ? (await fetchSilences({ ...listing, limit: MAX_PAGE_SIZE })).page
       : [...byId.values()];
     return all
-      .slice(0, MAX_SELECT_ALL)
+      .slice(0, MAX_PAGE_SIZE)
       .filter(
         (one) => one.state !== 'expired' && denial({ matcherSets: one.matcherSets }) === undefined,
       );
@@ -137,7 +135,7 @@ function Listed({
         selection={selection}
         summary={t('silences.selected', { n: selection.rows.size })}
         total={total}
-        limit={MAX_SELECT_ALL}
+        limit={MAX_PAGE_SIZE}
         loadAll={loadAll}
       >
         <ExpireButton silences={[...selection.rows.values()]} onDone={() => selection.keep([])} />

@@ -1,46 +1,59 @@
+import { useState } from 'react';
 import { silenceHref } from '../alerts/alerts-url.ts';
 import { goTo } from '../base/hash-route.ts';
-import { messageOf } from '../base/http.ts';
-import { serverNow } from '../base/now.ts';
+import { ApiError } from '../base/http.ts';
 import { changePreferences } from '../base/preferences.ts';
+import { randomId } from '../base/random-id.ts';
 import { saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import type { Editor } from '../ui/form/use-edit.tsx';
 import { useClockText } from '../ui/time.tsx';
-import { matchersOfDraft, secondOfDraft, timesOf, type Draft } from './draft.ts';
+import { addressesOfDraft, matchersOfDraft, type Draft } from './draft.ts';
+import { sameMatchers } from './scope.ts';
 import { nameOfSilence } from './silence-matchers.tsx';
 
-/** Returns the action that applies the user's changes to the current silence, and opens its page. After two silences, it opens the list. */
-export function useSave({ current, latest, change, forget }: Editor<Draft>): () => Promise<string> {
+/** Returns the action that applies the user's changes to the current silence, and opens its page. After several silences, it opens the list. */
+export function useSave({ current, save, change, forget }: Editor<Draft>): () => Promise<string> {
   const t = useT();
   const clock = useClockText();
-  return async () => {
-    const formHash = window.location.hash;
-    const draft = await latest();
-    const nowMs = serverNow();
-    const { startMs, endMs } = timesOf(draft, nowMs);
-    const { id, annotations } = draft;
+  const [formKey, setFormKey] = useState(randomId);
+  const submit = async (draft: Draft, formHash: string): Promise<string> => {
+    const { id, startMs, endMs, durationMs, annotations, attempt, alsoEnding = [] } = draft;
     const [createdBy, comment] = [draft.createdBy.trim(), draft.comment.trim()];
-    const [startsAt, endsAt] = [new Date(startMs).toISOString(), new Date(endMs).toISOString()];
     const matchers = matchersOfDraft(draft);
-    const fields = { matchers, startsAt, endsAt, createdBy, comment, annotations };
-    const saved = await saveSilence(id === undefined ? fields : { id, ...fields });
-    const second = secondOfDraft(draft);
-    if (second !== undefined)
-      await saveSilence({ ...fields, matchers: second.matchers }).catch((cause: unknown) => {
-        // Keeps only the second silence in the form, so that a retry does not repeat the first.
-        change({ matchers: second.matchers, typed: '', second: undefined });
-        throw new Error(t('second.failed', { error: messageOf(cause) }), { cause });
-      });
+    const also = addressesOfDraft(draft).map((each) => each.matchers);
+    // A restored draft repeats its attempt, unless the user has turned it into another silence.
+    const key = attempt && sameMatchers(attempt.matchers, matchers) ? attempt.key : formKey;
+    change({ attempt: { key, matchers } });
+    const saved = await saveSilence({
+      ...{ key, id, matchers, also, createdBy, comment, annotations },
+      ...(startMs !== undefined && { startsAt: new Date(startMs).toISOString() }),
+      ...(endMs === undefined ? { durationMs } : { endsAt: new Date(endMs).toISOString() }),
+    }).catch((error: unknown) => {
+      // The silence of an earlier attempt has been expired, so the next one creates another.
+      if (error instanceof ApiError && error.status === 409) {
+        change({ attempt: undefined });
+        setFormKey(randomId());
+      }
+      throw error;
+    });
+    for (const other of alsoEnding)
+      await saveSilence({ key: randomId(), id: other, endsAt: saved.endsAt });
     forget();
     // Do not remember a colleague's name as the user's own when editing their silence.
     if (id === undefined || createdBy !== current.createdBy)
       changePreferences({ creator: createdBy });
-    const list = startMs > nowMs ? '#/silences?state=pending' : '#/silences';
-    if (window.location.hash === formHash) goTo(second ? list : silenceHref(saved), 'replace');
-    if (second !== undefined) return t('silenceGroups.done', { n: 2 });
-    const name = nameOfSilence({ matcherSets: [matchers], comment });
-    if (startMs > nowMs) return t('silences.scheduled', { at: clock(startsAt), name });
+    const isPending = saved.state === 'pending';
+    const list = isPending ? '#/silences?state=pending' : '#/silences';
+    if (window.location.hash === formHash)
+      goTo(also.length > 0 ? list : silenceHref(saved.id), 'replace');
+    if (also.length > 0) return t('silenceGroups.done', { n: also.length + 1 });
+    const name = nameOfSilence(saved);
+    if (isPending) return t('silences.scheduled', { at: clock(saved.startsAt), name });
     return t(id === undefined ? 'silences.created' : 'silences.changed', { name });
+  };
+  return () => {
+    const formHash = window.location.hash;
+    return save((draft) => submit(draft, formHash));
   };
 }

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
-import { formatDuration, formatTimestamp, parseDuration } from '../base/time.ts';
+import { formatDuration, formatTimestamp, MINUTE_MS, parseDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { extensionMsOf, isDurationInvalid, PRESETS_MS, timesOf, type Draft } from './draft.ts';
@@ -108,11 +108,14 @@ function Summary({ draft }: { readonly draft: Draft }): ReactElement {
   const format = (ms: number, z: 'local' | 'utc'): string =>
     formatTimestamp(ms, { language, zone: z, full: true, nowMs });
   const other = zone === 'local' ? 'utc' : 'local';
-  const runs = draft.startMs !== undefined && startMs < nowMs;
+  const runs = startMs < nowMs;
+  const { saved, startMs: wantedMs = startMs } = draft;
+  const isReplaced = saved !== undefined && saved.startMs <= nowMs && saved.startMs !== startMs;
+  const isIgnored = Math.abs(wantedMs - startMs) >= MINUTE_MS;
   return (
     <p className="when-summary" title={`${format(startMs, other)} – ${format(endMs, other)}`}>
       <span className="soft">{t('when.from')}</span>{' '}
-      {draft.startMs === undefined ? t('when.now') : format(startMs, zone)}{' '}
+      {startMs === nowMs ? t('when.now') : format(startMs, zone)}{' '}
       <span className="soft">{t('when.to')}</span> <strong>{format(endMs, zone)}</strong>{' '}
       {endMs > startMs && (
         <span className="soft">
@@ -123,6 +126,7 @@ function Summary({ draft }: { readonly draft: Draft }): ReactElement {
           )
         </span>
       )}
+      {(isReplaced || isIgnored) && <> {t(isReplaced ? 'when.replaces' : 'when.pastStart')}</>}
     </p>
   );
 }

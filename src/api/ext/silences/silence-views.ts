@@ -4,8 +4,16 @@ import { compareBytewise } from '../../../base/compare.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import type { Silences } from '../../../muting/silences/silences.ts';
 import type { SilenceState } from '../../../muting/silences/silence.ts';
-import type { SilenceView as StoredSilence } from '../../../muting/silences/query.ts';
-import type { SilenceSort, SilencesResponse, SilenceView } from '../../../contract/silences.ts';
+import {
+  RELATED_ANNOTATION,
+  type SilenceView as StoredSilence,
+} from '../../../muting/silences/query.ts';
+import {
+  MAX_RELATED_SILENCES,
+  type SilenceSort,
+  type SilencesResponse,
+  type SilenceView,
+} from '../../../contract/silences.ts';
 import { silenceView } from '../common/views.ts';
 
 const ALL: readonly SilenceState[] = ['active', 'pending', 'expired'];
@@ -44,7 +52,27 @@ export function* silencesResponse(
   const page = passing
     .filter(({ state }) => states === undefined || states.has(state))
     .slice(offset, offset + limit);
-  return { counts, offset, page: yield* withMatchCounts(page, silences, alerts, nowMs) };
+  const views = yield* withMatchCounts(page, silences, alerts, nowMs);
+  return { counts, offset, page: withRelated(views, silences, nowMs) };
+}
+
+function withRelated(
+  views: readonly SilenceView[],
+  silences: Silences,
+  nowMs: number,
+): readonly SilenceView[] {
+  if (!views.some(({ annotations }) => RELATED_ANNOTATION in annotations)) return views;
+  const unexpired = silences
+    .query({ states: new Set(['active', 'pending']), filter: [] }, nowMs)
+    .filter(({ record }) => RELATED_ANNOTATION in record.annotations);
+  const sets = Map.groupBy(unexpired, ({ record }) => record.annotations[RELATED_ANNOTATION]);
+  return views.map((view) => {
+    const related = (sets.get(view.annotations[RELATED_ANNOTATION]) ?? [])
+      .slice(0, MAX_RELATED_SILENCES + 1)
+      .filter(({ record }) => record.id !== view.id)
+      .map((each) => ({ id: each.record.id, matcherSets: silenceView(each).matcherSets }));
+    return related.length === 0 ? view : { ...view, related };
+  });
 }
 
 /** Ignores quotes, so that matchers are found whether or not the user quotes their values. */

@@ -5,6 +5,8 @@ import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import {
+  type ExpirePreview,
+  expirePreviewSchema,
   expireRequest,
   type ExpireRequest,
   type ExpireResponse,
@@ -13,11 +15,15 @@ import {
   type PreviewRequest,
   type PreviewResponse,
   previewResponseSchema,
+  saveSilenceRequest,
+  type SaveSilenceRequest,
   SILENCE_SORTS,
   SILENCE_STATES,
   type SilenceDetail,
   silenceDetailSchema,
   silencesResponseSchema,
+  type SilenceView,
+  silenceViewSchema,
 } from '../../../contract/silences.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
@@ -31,6 +37,7 @@ import {
   singleParam,
   textParam,
 } from '../common/query-params.ts';
+import { SilenceSaver } from './silence-saver.ts';
 import { SilencesService } from './silences.service.ts';
 
 const listQuery = z.object({
@@ -45,11 +52,11 @@ const listQuery = z.object({
   offset: countParam('Number of silences to skip.', 0),
 });
 
-/** Silences are created and updated through API v2. */
 @ExtController('silences')
 export class SilencesController {
   constructor(
     private readonly service: SilencesService,
+    private readonly saver: SilenceSaver,
     private readonly parser: MatcherParser,
     private readonly slices: TimeSlices,
   ) {}
@@ -78,6 +85,24 @@ export class SilencesController {
     return this.slices.run(withETag(response, ifNoneMatch, reply));
   }
 
+  @Post()
+  @HttpCode(200)
+  @Endpoint({
+    summary: 'Create or edit a silence',
+    role: 'responder',
+    description:
+      'Idempotent on every replica, unlike API v2. New matchers or a later start replace an active silence, which changes its ID.',
+    bodyLimits: EXT_BODY,
+    response: silenceViewSchema,
+    errors: { 404: 'The silence to edit does not exist.', 409: 'The silence has expired.' },
+  })
+  save(
+    @Body({ schema: saveSilenceRequest }) body: SaveSilenceRequest,
+    @CurrentCaller() caller: Caller,
+  ): Promise<SilenceView> {
+    return this.saver.save(body, caller);
+  }
+
   @Get(':id')
   @Endpoint({
     summary: 'Get a silence with its audit log',
@@ -97,8 +122,23 @@ export class SilencesController {
     bodyLimits: EXT_BODY,
     response: previewResponseSchema,
   })
-  preview(@Body({ schema: previewRequest }) body: PreviewRequest): Promise<PreviewResponse> {
-    return this.service.preview(body);
+  preview(
+    @Body({ schema: previewRequest }) body: PreviewRequest,
+    @CurrentCaller() caller: Caller,
+  ): Promise<PreviewResponse> {
+    return this.service.preview(body, caller);
+  }
+
+  @Post('expire/preview')
+  @HttpCode(200)
+  @Endpoint({
+    summary: 'Count the alerts that expiring silences would unmute',
+    role: 'viewer',
+    bodyLimits: EXT_BODY,
+    response: expirePreviewSchema,
+  })
+  previewExpiry(@Body({ schema: expireRequest }) { ids }: ExpireRequest): Promise<ExpirePreview> {
+    return this.service.previewExpiry(ids);
   }
 
   @Post('expire')

@@ -4,8 +4,10 @@ import { LabelsModule } from '../../../labels/labels.module.ts';
 import { PlannedSilencesModule } from '../../../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
+import { SilenceAuthorizer } from '../../v2/silence-authorizer.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';
 import { MatchersController } from './matchers.controller.ts';
+import { SilenceSaver } from './silence-saver.ts';
 import { SilencesController } from './silences.controller.ts';
 import { SilencesService } from './silences.service.ts';
 
@@ -19,6 +21,6 @@ import { SilencesService } from './silences.service.ts';
     SilencesModule,
   ],
   controllers: [MatchersController, SilencesController],
-  providers: [SilencesService],
+  providers: [SilenceAuthorizer, SilenceSaver, SilencesService],
 })
 export class SilencesApiModule {}

@@ -5,20 +5,23 @@ import { Logger } from '../../../base/logger.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { findContradiction } from '../../../labels/matchers/contradiction.ts';
-import { createMatcher } from '../../../labels/matchers/matcher.ts';
+import { createMatcher, type Matcher } from '../../../labels/matchers/matcher.ts';
 import { PlannedSilenceReconciler } from '../../../muting/planned-silences/reconciler.ts';
 import type { Upcoming } from '../../../muting/planned-silences/upcoming.ts';
+import { machineAddresses } from '../../../muting/silences/machine-addresses.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
 import type { SilenceRecord } from '../../../state/records/records.ts';
 import type { Caller } from '../../access/caller.ts';
 import { Audit } from '../../audit/audit.ts';
-import type {
-  ExpireResponse,
-  PreviewRequest,
-  PreviewResponse,
-  SeenAlerts,
-  SilenceDetail,
-  SilencesResponse,
+import {
+  type ExpirePreview,
+  type ExpireResponse,
+  MAX_RELATED_SILENCES,
+  type PreviewRequest,
+  type PreviewResponse,
+  type SeenAlerts,
+  type SilenceDetail,
+  type SilencesResponse,
 } from '../../../contract/silences.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { exceededMatcherLimit } from '../../v2/matcher-limits.ts';
@@ -64,19 +67,29 @@ export class SilencesService {
   }
 
   /** @throws ApiError 400 */
-  async preview({
-    matchers,
-    limit = DEFAULT_PREVIEW_ALERTS,
-    seen,
-  }: PreviewRequest): Promise<PreviewResponse> {
-    rejectIfExceeded('matchers', exceededMatcherLimit(matchers));
-    const compiled = matchers.map(({ name, operator, value }, index) =>
-      parseField(`matchers.${index}`, () => createMatcher(operator, name, value.toWellFormed())),
-    );
+  async preview(
+    { matchers, also = [], limit = DEFAULT_PREVIEW_ALERTS, seen }: PreviewRequest,
+    caller: Caller,
+  ): Promise<PreviewResponse> {
+    rejectIfExceeded('matchers', exceededMatcherLimit([matchers, ...also].flat()));
+    const compiled = compile('matchers', matchers);
+    const others = also.map((each, index) => compile(`also.${index}`, each));
     const list = seen && (await this.alerts.list(toListParams(seen)));
-    const preview = await this.slices.run(this.lookup.preview(compiled, limit, list?.alerts));
+    const preview = await this.slices.run(
+      this.lookup.preview(compiled, limit, list?.alerts, others),
+    );
     const contradiction = findContradiction(compiled);
-    return { ...preview, ...(contradiction && { contradiction }) };
+    const addresses = await this.#addressesOf(compiled, caller);
+    return {
+      ...preview,
+      ...(contradiction && { contradiction }),
+      ...(!caller.maySilence(compiled) && { forbidden: true }),
+      ...(addresses && { addresses }),
+    };
+  }
+
+  previewExpiry(ids: readonly string[]): Promise<ExpirePreview> {
+    return this.slices.run(this.lookup.previewExpiry(new Set(ids)));
   }
 
   async expire(ids: readonly string[], caller: Caller): Promise<readonly ExpireResult[]> {
@@ -108,6 +121,19 @@ export class SilencesService {
     );
   }
 
+  async #addressesOf(
+    matchers: readonly Matcher[],
+    caller: Caller,
+  ): Promise<PreviewResponse['addresses']> {
+    const granted = caller.permissions?.grants.flatMap((grant) => grant.matchers) ?? [];
+    // Node names and addresses repeat between clusters.
+    const context = ['cluster', ...granted.map(({ name }) => name)];
+    const found = await this.slices.run(machineAddresses(matchers, context, this.lookup.firing()));
+    return found
+      ?.slice(0, MAX_RELATED_SILENCES)
+      .filter((each) => caller.maySilence(compile('matchers', each.matchers)));
+  }
+
   /** `expire` returns whether the silence exists. */
   async #resultOf(id: string, expire: () => Promise<boolean>): Promise<ExpireResult> {
     try {
@@ -130,6 +156,12 @@ export class SilencesService {
       .filter(({ next }) => next.some((occurrence) => occurrence.id === id))
       .map(({ silence }) => silence.matchers);
   }
+}
+
+function compile(field: string, matchers: PreviewRequest['matchers']): readonly Matcher[] {
+  return matchers.map(({ name, operator, value }, index) =>
+    parseField(`${field}.${index}`, () => createMatcher(operator, name, value.toWellFormed())),
+  );
 }
 
 function toListParams(seen: SeenAlerts): AlertListParams {
