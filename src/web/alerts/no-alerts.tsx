@@ -25,18 +25,20 @@ export function NoAlerts({
   const t = useT();
   const filtered =
     view.matchers.length + view.texts.length > 0 || (view.receiver ?? view.person) !== undefined;
-  const usual = view.states.length === 1 && view.states[0] === 'active';
-  if (response.counts.total > 0)
+  const { total, acknowledged } = response.counts;
+  if (total > 0) {
+    const isUsual = view.states.join() === 'active' && view.acknowledged === undefined;
+    const areAcknowledged = view.acknowledged === false && acknowledged === total;
+    const reason = isUsual ? 'notActive' : areAcknowledged ? 'acknowledged' : 'otherStates';
+    const showAll = (): void => onChange({ states: STATES, acknowledged: undefined });
     return (
-      <Empty
-        icon="bell-off"
-        title={t(usual ? 'empty.notActive' : 'empty.otherStates', { n: response.counts.total })}
-      >
-        <Button variant="default" size="xs" onClick={() => onChange({ states: STATES })}>
+      <Empty icon="bell-off" title={t(`empty.${reason}`, { n: total })}>
+        <Button variant="default" size="xs" onClick={showAll}>
           {t('empty.showAll')}
         </Button>
       </Empty>
     );
+  }
   if (filtered)
     return (
       <Empty icon="search" title={t('empty.filtered')}>

@@ -164,6 +164,8 @@ export const alerts = {
   'empty.otherStates_one': 'No alerts in the states shown. 1 is in another.',
   'empty.notActive': 'No active alerts. {n} are muted.',
   'empty.notActive_one': 'No active alerts. 1 is muted.',
+  'empty.acknowledged': 'All {n} alerts are acknowledged.',
+  'empty.acknowledged_one': 'The only alert is acknowledged.',
   'empty.showAll': 'Show them',
 
   'group.flushing': 'sending …',

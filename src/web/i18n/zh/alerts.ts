@@ -164,6 +164,8 @@ export const alerts = {
   'empty.otherStates_one': '所选状态下没有告警；其他状态有 1 条',
   'empty.notActive': '没有触发中的告警；{n} 条已屏蔽。',
   'empty.notActive_one': '没有触发中的告警；1 条已屏蔽。',
+  'empty.acknowledged': '{n} 条告警均已确认。',
+  'empty.acknowledged_one': '唯一的告警已确认。',
   'empty.showAll': '显示所有状态',
 
   'group.flushing': '正在发送',
