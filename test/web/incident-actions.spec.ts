@@ -219,6 +219,7 @@ it('pages a team from the On call page, resolves the page, and warns of a silenc
     '<b>结账失败</b>',
   );
   await page.getByText('Paged by erin', { exact: true }).waitFor();
+  expect(await page.getByText('source_alert_id').count()).toBe(0);
   await page.getByRole('button', { name: 'Resolve', exact: true }).click();
   await page.getByText('Ends the page and its escalation.').waitFor();
   await page.getByRole('button', { name: 'Resolve alert' }).click();

@@ -3,11 +3,13 @@ import type { AlertView } from '../../contract/alert-view.ts';
 import type { AlertDetail } from '../../contract/alerts.ts';
 import { piecesOf, visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { Fact } from '../ui/fact.tsx';
 import { LinkedText } from '../ui/linked-text.tsx';
-import { Age, Countdown, Time } from '../ui/time.tsx';
+import { Countdown } from '../ui/time.tsx';
+import { TimeAgo } from '../ui/time-note.tsx';
 import { isLink } from './links.ts';
 
-/** The annotations, except the summary and links, which are shown elsewhere. */
+/** The annotations, except the summary and links, which are shown elsewhere, and the internal ID. */
 export function Annotations({
   of,
   shown,
@@ -21,7 +23,8 @@ export function Annotations({
     !value.trim().includes('\n') &&
     piecesOf(value).every(({ href }) => href === undefined);
   const entries = Object.entries(of.annotations).filter(
-    ([name, value]) => name !== 'summary' && !isLink(value) && !isRepeated(value),
+    ([name, value]) =>
+      !['summary', 'source_alert_id'].includes(name) && !isLink(value) && !isRepeated(value),
   );
   if (entries.length === 0) return null;
   return (
@@ -74,34 +77,19 @@ export function Facts({
   const t = useT();
   return (
     <dl className="facts">
-      <div>
-        <dt>{t('panel.started')}</dt>
-        <dd>
-          <Time at={alert.startsAt} />{' '}
-          <span className="soft">
-            (<Age at={alert.startsAt} />)
-          </span>
-        </dd>
-      </div>
+      <Fact name={t('panel.started')}>
+        <TimeAgo at={alert.startsAt} />
+      </Fact>
       {detail !== undefined && (
-        <div>
-          <dt>{t('panel.updated')}</dt>
-          <dd>
-            <Time at={detail.updatedAt} />{' '}
-            <span className="soft">
-              (<Age at={detail.updatedAt} />)
-            </span>
-          </dd>
-        </div>
-      )}
-      {detail !== undefined && (
-        <div>
-          <dt>{t('panel.ends')}</dt>
-          <dd>
+        <>
+          <Fact name={t('panel.updated')}>
+            <TimeAgo at={detail.updatedAt} />
+          </Fact>
+          <Fact name={t('panel.ends')}>
             <Countdown to={detail.endsAt} />{' '}
             <span className="soft">{t('panel.unlessReceived')}</span>
-          </dd>
-        </div>
+          </Fact>
+        </>
       )}
     </dl>
   );

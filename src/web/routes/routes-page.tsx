@@ -10,6 +10,7 @@ import { useExplain, useReceiversHealth, useRoutes } from '../queries/server.ts'
 import { useT } from '../i18n/i18n.tsx';
 import { Failing, FailingReason } from '../shell/failing-receivers.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
+import { Table } from '../ui/table.tsx';
 import { ConfigWarnings } from './config-warnings.tsx';
 import { EscalationSection } from './escalation-section.tsx';
 import { RouteTree } from './route-tree.tsx';
@@ -70,46 +71,35 @@ function Receivers({ of }: { readonly of: RoutesResponse }): ReactElement {
   return (
     <section>
       <h2>{t('routes.receivers')}</h2>
-      <table className="table">
-        <thead>
-          <tr>
-            <th scope="col">{t('routes.receiver')}</th>
-            <th scope="col">{t('routes.integrations')}</th>
+      <Table columns={['routes.receiver', 'routes.integrations']}>
+        {of.receivers.map(({ name, used, integrations }) => (
+          <tr key={name}>
+            <th scope="row">{visibleText(name)}</th>
+            <td>
+              {!used && <span className="soft">{t('routes.unused')}</span>}
+              {used && integrations.length === 0 && (
+                <span className="soft">{t('group.noIntegrations')}</span>
+              )}
+              {integrations.map(({ integration, index, sendResolved, ...recipient }) => (
+                <span
+                  key={`${integration}/${index}`}
+                  className="badge"
+                  title={sendResolved ? t('routes.resolved') : ''}
+                >
+                  {visibleText(integrationName({ integration, index, ...recipient }))}
+                </span>
+              ))}
+              {failing.map((one) =>
+                one.receiver !== name ? null : (
+                  <div key={`${one.method ?? ''}/${one.integration}/${one.index}`} className="bad">
+                    <Failing of={one} /> · <FailingReason of={one} />
+                  </div>
+                ),
+              )}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {of.receivers.map(({ name, used, integrations }) => (
-            <tr key={name}>
-              <th scope="row">{visibleText(name)}</th>
-              <td>
-                {!used && <span className="soft">{t('routes.unused')}</span>}
-                {used && integrations.length === 0 && (
-                  <span className="soft">{t('group.noIntegrations')}</span>
-                )}
-                {integrations.map(({ integration, index, sendResolved, ...recipient }) => (
-                  <span
-                    key={`${integration}/${index}`}
-                    className="badge"
-                    title={sendResolved ? t('routes.resolved') : ''}
-                  >
-                    {visibleText(integrationName({ integration, index, ...recipient }))}
-                  </span>
-                ))}
-                {failing.map((one) =>
-                  one.receiver !== name ? null : (
-                    <div
-                      key={`${one.method ?? ''}/${one.integration}/${one.index}`}
-                      className="bad"
-                    >
-                      <Failing of={one} /> · <FailingReason of={one} />
-                    </div>
-                  ),
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </section>
   );
 }

@@ -3,6 +3,7 @@ import type { ButtonConnectionView, ButtonService } from '../../contract/buttons
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Time } from '../ui/time.tsx';
+import { Table } from '../ui/table.tsx';
 
 const SERVICE_NAMES: Readonly<Record<ButtonService, string>> = {
   ntfy: 'ntfy',
@@ -20,35 +21,29 @@ export function ButtonConnections({
   return (
     <section className="card status-receivers">
       <h2>{t('buttons.title')}</h2>
-      <table className="table flushes" aria-label={t('buttons.title')}>
-        <thead>
-          <tr>
-            <th scope="col">{t('buttons.service')}</th>
-            <th scope="col">{t('buttons.connection')}</th>
-            <th scope="col">{t('buttons.lastError')}</th>
+      <Table
+        aria-label={t('buttons.title')}
+        columns={['buttons.service', 'buttons.connection', 'buttons.lastError']}
+      >
+        {of.map(({ service, replica, connected, lastError }) => (
+          <tr key={`${service} ${replica ?? ''}`}>
+            <th scope="row">{SERVICE_NAMES[service]}</th>
+            <td>
+              <span className={connected ? undefined : 'bad'}>
+                {t(connected ? 'buttons.connected' : 'buttons.disconnected')}
+              </span>{' '}
+              {replica !== undefined && <span className="soft mono">{visibleText(replica)}</span>}
+            </td>
+            <td>
+              {lastError && (
+                <>
+                  <Time at={lastError.at} /> · {visibleText(lastError.message)}
+                </>
+              )}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {of.map(({ service, replica, connected, lastError }) => (
-            <tr key={`${service} ${replica ?? ''}`}>
-              <th scope="row">{SERVICE_NAMES[service]}</th>
-              <td>
-                <span className={connected ? undefined : 'bad'}>
-                  {t(connected ? 'buttons.connected' : 'buttons.disconnected')}
-                </span>{' '}
-                {replica !== undefined && <span className="soft mono">{visibleText(replica)}</span>}
-              </td>
-              <td>
-                {lastError && (
-                  <>
-                    <Time at={lastError.at} /> · {visibleText(lastError.message)}
-                  </>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </section>
   );
 }

@@ -7,8 +7,8 @@ import type {
 } from '../../contract/cluster-health.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
 import { Age, Time } from '../ui/time.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 
 interface Props<Subject> {
   readonly of: Subject;
@@ -116,12 +116,9 @@ function Problem({
   readonly children: ReactNode;
 }): ReactElement {
   return (
-    <div className="warning-box warning-bad cluster-problem">
-      <Icon name="alert" />
-      <div>
-        <strong>{title}</strong>
-        {children}
-      </div>
-    </div>
+    <WarningBox className="warning-bad cluster-problem" role={undefined}>
+      <strong>{title}</strong>
+      {children}
+    </WarningBox>
   );
 }

@@ -4,6 +4,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useExpectedAlerts } from '../queries/server.ts';
 import { Age, Time } from '../ui/time.tsx';
+import { Table } from '../ui/table.tsx';
 
 /** Expected (heartbeat) alerts by source, missing ones first. */
 export function ExpectedAlerts(): ReactElement | null {
@@ -13,26 +14,20 @@ export function ExpectedAlerts(): ReactElement | null {
   return (
     <section className="card status-receivers">
       <h2>{t('expected.title')}</h2>
-      <table className="table flushes" aria-label={t('expected.title')}>
-        <thead>
-          <tr>
-            <th scope="col">{t('expected.name')}</th>
-            <th scope="col">{t('expected.from')}</th>
-            <th scope="col">{t('expected.last')}</th>
+      <Table
+        aria-label={t('expected.title')}
+        columns={['expected.name', 'expected.from', 'expected.last']}
+      >
+        {sources.map((one) => (
+          <tr key={JSON.stringify([one.expected, one.labels])}>
+            <th scope="row">{visibleText(one.expected)}</th>
+            <td>{visibleText(Object.values(one.labels).join(' · '))}</td>
+            <td>
+              <LastReceived of={one} />
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {sources.map((one) => (
-            <tr key={JSON.stringify([one.expected, one.labels])}>
-              <th scope="row">{visibleText(one.expected)}</th>
-              <td>{visibleText(Object.values(one.labels).join(' · '))}</td>
-              <td>
-                <LastReceived of={one} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </section>
   );
 }

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { StatusResponse } from '../../contract/status.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
-import { Age, Time } from '../ui/time.tsx';
+import { TimeAgo } from '../ui/time-note.tsx';
 
 const mib = (bytes: number): number => Math.round(bytes / 2 ** 20);
 
@@ -18,10 +18,7 @@ export function HistoryReach({ of }: { readonly of: StatusResponse['history'] })
     <>
       {since !== undefined && (
         <div>
-          {t('status.historySince')} <Time at={since} />{' '}
-          <span className="soft">
-            (<Age at={since} /> {t('ago')})
-          </span>
+          {t('status.historySince')} <TimeAgo at={since} />
         </div>
       )}
       <div>

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import type { StatusResponse } from '../../contract/status.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { displayNameOf } from './display-name.ts';
 
 /** Whether an alert that is sent to one replica reaches all members, and if not, why. */
@@ -19,20 +19,17 @@ export function LoadBalancing({
   // Sending every alert to every member would page both teams, so `OtherSites` has its own advice.
   if (of.obstacles.some(({ reason }) => reason === 'other-site')) return null;
   return (
-    <div className="warning-box" role="status">
-      <Icon name="alert" />
-      <div>
-        <strong>{t('loadBalancing.unsafe')}</strong>
-        {of.unjoined && <div>{t('loadBalancing.unjoined')}</div>}
-        {of.obstacles.map(
-          ({ reason, member = t('loadBalancing.self') }) =>
-            reason !== 'other-site' && (
-              <div key={`${reason} ${member}`}>
-                {t(`loadBalancing.${reason}`, { member: displayNameOf(member, status) })}
-              </div>
-            ),
-        )}
-      </div>
-    </div>
+    <WarningBox role="status">
+      <strong>{t('loadBalancing.unsafe')}</strong>
+      {of.unjoined && <div>{t('loadBalancing.unjoined')}</div>}
+      {of.obstacles.map(
+        ({ reason, member = t('loadBalancing.self') }) =>
+          reason !== 'other-site' && (
+            <div key={`${reason} ${member}`}>
+              {t(`loadBalancing.${reason}`, { member: displayNameOf(member, status) })}
+            </div>
+          ),
+      )}
+    </WarningBox>
   );
 }

@@ -6,9 +6,10 @@ import { useReloadFailures, useStatus } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { ConfigWarnings } from '../routes/config-warnings.tsx';
 import { Fact } from '../ui/fact.tsx';
-import { Icon } from '../ui/icons.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { Age, Time } from '../ui/time.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
+import { TimeAgo } from '../ui/time-note.tsx';
 import { ButtonConnections } from './button-connections.tsx';
 import { ChangedFiles } from './changed-files.tsx';
 import { ClusterCard } from './cluster-card.tsx';
@@ -55,19 +56,16 @@ function ReloadFailures({ status }: { readonly status: StatusResponse }): readon
   const t = useT();
   const { failures = [] } = useReloadFailures().data ?? {};
   return failures.map(({ replica, at, error, loadedAt }) => (
-    <div key={replica ?? ''} className="warning-box warning-bad" role="alert">
-      <Icon name="alert" />
-      <div>
-        <strong>
-          {replica !== undefined && `${displayNameOf(replica, status)}: `}
-          {t('status.reloadFailed')} (<Age at={at} /> {t('ago')})
-        </strong>
-        <pre>{visibleText(error)}</pre>
-        <span className="soft">
-          {t('status.stillOld')} <Time at={loadedAt} />
-        </span>
-      </div>
-    </div>
+    <WarningBox key={replica ?? ''} className="warning-bad">
+      <strong>
+        {replica !== undefined && `${displayNameOf(replica, status)}: `}
+        {t('status.reloadFailed')} (<Age at={at} /> {t('ago')})
+      </strong>
+      <pre>{visibleText(error)}</pre>
+      <span className="soft">
+        {t('status.stillOld')} <Time at={loadedAt} />
+      </span>
+    </WarningBox>
   ));
 }
 
@@ -97,10 +95,7 @@ function Server({ of }: { readonly of: StatusResponse }): ReactElement {
         )}
         <Fact name="Node">{node.replace(/^node/, '')}</Fact>
         <Fact name={t('status.started')}>
-          <Time at={of.startedAt} />{' '}
-          <span className="soft">
-            (<Age at={of.startedAt} /> {t('ago')})
-          </span>
+          <TimeAgo at={of.startedAt} />
         </Fact>
         <Fact name={t('status.loaded')}>
           <Time at={of.config.loadedAt} />

@@ -2,8 +2,8 @@ import type { ReactElement } from 'react';
 import type { StorageProblem } from '../../contract/storage.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
 import { Age } from '../ui/time.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 
 /** The stores whose writes fail, with their errors. */
 export function StorageProblems({
@@ -13,14 +13,11 @@ export function StorageProblems({
 }): readonly ReactElement[] {
   const t = useT();
   return of.map(({ store, since, error }) => (
-    <div key={store} className="warning-box warning-bad">
-      <Icon name="alert" />
-      <div>
-        <strong>
-          {t(`status.failing.${store}`)} (<Age at={since} brief />)
-        </strong>
-        <pre>{visibleText(error)}</pre>
-      </div>
-    </div>
+    <WarningBox key={store} className="warning-bad" role={undefined}>
+      <strong>
+        {t(`status.failing.${store}`)} (<Age at={since} brief />)
+      </strong>
+      <pre>{visibleText(error)}</pre>
+    </WarningBox>
   ));
 }

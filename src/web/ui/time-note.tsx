@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { type TextKey, useT } from '../i18n/i18n.tsx';
-import { Time } from './time.tsx';
+import { Age, Time } from './time.tsx';
 
 interface TimeNoteProps {
   readonly text: TextKey;
@@ -20,5 +20,17 @@ export function TimeNote({
     <span className={className}>
       {t(text)} <Time at={at} />
     </span>
+  );
+}
+
+export function TimeAgo({ at }: { readonly at: string }): ReactElement {
+  const t = useT();
+  return (
+    <>
+      <Time at={at} />{' '}
+      <span className="soft">
+        (<Age at={at} /> {t('ago')})
+      </span>
+    </>
   );
 }

@@ -19,7 +19,7 @@ export const explain = {
   'explain.past': 'Select an alert that has ended.',
   'explain.refused': '{n} other routes did not match',
   'explain.substituted':
-    'Showing the only firing alert with these labels. It has more, which are listed below.',
+    'Showing the only firing alert with these labels. Its other labels are listed below.',
   'explain.exact': 'Explain an alert with these labels only',
   'explain.fires': 'firing',
   'explain.firesNot': 'not firing',
