@@ -95,8 +95,8 @@ describe('the configuration', () => {
     const tokens = 'tokens: [{ name: a, token_file: a }, { name: b, token_file: b }]';
     const access = configOf(`access: { ${tokens}, grants: [${SENDER}] }`).extensions?.access;
     const read = (): Promise<string> => Promise.resolve('x'.repeat(32));
-    await expect(access && readAccessSecrets(access, 'f', read)).rejects.toThrow(
-      'same token as "a"',
+    await expect(access && readAccessSecrets(access, String, read)).rejects.toThrow(
+      'access,tokens,1,token_file: same token as "a"',
     );
   });
 

@@ -21,16 +21,16 @@ export const NO_SECRETS: AccessSecrets = {
 
 type ReadText = (path: string) => Promise<string>;
 
-/** `file` is the extensions file, for error messages. @throws CodedError */
+/** `locate` returns the file and the key of a path, for error messages. @throws CodedError */
 export async function readAccessSecrets(
   { tokens: configs, oidc }: AccessConfig,
-  file: string,
+  locate: (path: readonly (string | number)[]) => string,
   read: ReadText,
 ): Promise<AccessSecrets> {
   const tokens = new Map<string, readonly Secret[]>();
   const owners = new Map<string, string>();
   for (const [i, { name, tokenFile }] of configs.entries()) {
-    const location = `${file}: access.tokens[${i}].token_file`;
+    const location = locate(['access', 'tokens', i, 'token_file']);
     const secrets = await readKeyFile(tokenFile, location, read);
     for (const token of secrets.map((secret) => secret.reveal())) {
       const owner = owners.get(token) ?? name;
@@ -49,7 +49,7 @@ export async function readAccessSecrets(
     tokens.set(name, secrets);
   }
   if (oidc === undefined) return { ...NO_SECRETS, tokens };
-  const location = `${file}: access.oidc`;
+  const location = locate(['access', 'oidc']);
   return {
     tokens,
     sessionKeys: await readKeyFile(oidc.sessionKeyFile, `${location}.session_key_file`, read),
