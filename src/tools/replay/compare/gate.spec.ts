@@ -40,6 +40,21 @@ function compare(
   return runCompare({ firings: FIRINGS, ...rest, files, templates }, '--strict', ...flags);
 }
 
+describe('a directory of extensions files', () => {
+  const source = (name: string): string =>
+    `sources: [{ name: ${name}, kind: grafana, token_file: token }]`;
+  const compareWith = (extensions: string): Promise<CliResult> =>
+    compare(CONFIG, {
+      files: { 'old.extensions': source('kuma'), 'new.extensions': extensions },
+      directories: ['new.extensions'],
+    });
+
+  it('equals the file that it replaces, including relative paths', async () => {
+    expect(await compareWith(source('kuma'))).toMatchObject({ code: 0, err: '' });
+    expect((await compareWith(source('other'))).out).toContain('source "other"');
+  });
+});
+
 describe('the number of notifications', () => {
   const BY_POD = CONFIG.replace('[alertname]', '[alertname, pod]');
   const pods = (alertname: string, count: number, start: number) =>

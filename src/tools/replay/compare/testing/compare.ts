@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdir, mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { MINUTE_MS } from '../../../../base/duration.ts';
 import { formatRecording } from '../../recording/recording-file.ts';
 import type { Firing } from '../../recording/recording.ts';
@@ -25,6 +25,8 @@ export interface Comparison {
   readonly files: Readonly<Record<string, string | undefined>>;
   /** The content of `a.tmpl` next to each main file, by its flag. */
   readonly templates?: Readonly<Record<string, string>>;
+  /** The flags that get the directory of their file. */
+  readonly directories?: readonly string[];
   readonly firings: readonly Firing[];
   readonly warnings?: readonly string[];
   readonly replayer?: Replayer;
@@ -32,7 +34,14 @@ export interface Comparison {
 
 /** Runs `tocsin replay compare` on two hours. Each file is in its own directory, which the output omits. */
 export async function runCompare(
-  { files, templates = {}, firings, warnings = [], replayer = replay }: Comparison,
+  {
+    files,
+    templates = {},
+    directories = [],
+    firings,
+    warnings = [],
+    replayer = replay,
+  }: Comparison,
   ...flags: string[]
 ): Promise<CliResult> {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'tocsin-replay-'));
@@ -46,7 +55,7 @@ export async function runCompare(
     await mkdir(join(directory.path, flag));
     await writeFile(file, text);
     await writeFile(join(directory.path, flag, 'a.tmpl'), templates[flag] ?? '');
-    args.push(`--${flag}=${file}`);
+    args.push(`--${flag}=${directories.includes(flag) ? dirname(file) : file}`);
   }
   const result = await runTestCli(args, { replay: replayer });
   return { ...result, out: result.out.replaceAll(/\/[^\s"(`]*tocsin-replay-\w+\/[\w.]+\//g, '') };
