@@ -8,7 +8,7 @@ const rotationDocs: SectionDocs = {
     ),
     end: 'Local time at which the rotation ends.',
     every: 'Length of a shift in whole days, such as `1d` or `1w`. Required with several members.',
-    members: required('Receiver names, in the order of their shifts.'),
+    members: required('People, in the order of their shifts.'),
     active_time_intervals:
       "Names of time intervals outside which the rotation is inactive. Those without a `location` are in the schedule's.",
   },
@@ -39,13 +39,13 @@ const noticeDocs: SectionDocs = {
 
 const scheduleDocs: SectionDocs = {
   keys: {
-    name: required('Unique name, which `on_call` refers to.'),
+    name: required('Unique name.'),
     location: required('IANA time zone of the rotations, such as `Europe/Berlin`.'),
     rotations: {
       ...required('The last active rotation in the list decides who is on call.'),
       section: rotationDocs,
     },
-    substitutes: 'Names of further receivers that an override can put on call.',
+    substitutes: 'Other people whom an override can put on call.',
     notices: {
       text: '[Shift reminders, shift start notices and checks](shift-notices.md).',
       section: noticeDocs,
