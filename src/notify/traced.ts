@@ -24,19 +24,7 @@ export function tracedFlushes(
 }
 
 /** Creates a span for each notification attempt. */
-export function tracedIntegrations(
-  tracer: Tracer,
-  built: ReadonlyMap<string, readonly Integration[]>,
-): ReadonlyMap<string, readonly Integration[]> {
-  return new Map(
-    Array.from(built, ([receiver, integrations]) => [
-      receiver,
-      integrations.map((each) => ({ ...each, notifier: tracedNotifier(tracer, each) })),
-    ]),
-  );
-}
-
-function tracedNotifier(tracer: Tracer, { name: kind, notifier }: Integration): Notifier {
+export function tracedNotifier(tracer: Tracer, { name: kind, notifier }: Integration): Notifier {
   return withNotify(notifier, function traceAttempt(notification, signal) {
     const attributes = {
       'alerting.notify.integration.name': kind,

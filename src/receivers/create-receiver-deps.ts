@@ -14,7 +14,7 @@ export function createReceiverDeps(
   http: HttpClients,
   slices: TimeSlices,
   externalUrl: string,
-): Omit<ReceiverDeps, 'templating' | 'calls'> {
+): Omit<ReceiverDeps, 'templating' | 'requests' | 'calls'> {
   const { clock, random, readText, environment } = http.deps;
   const smtp: SmtpSenderDeps = {
     ...http.deps,

@@ -5,6 +5,7 @@ import type { ButtonDeps } from './buttons/deps.ts';
 import type { CallDeps } from './calls/call.ts';
 import type { Deliveries } from './kinds/email/deliveries.ts';
 import type { SmtpConfig, SmtpSender } from './kinds/email/smtp-sender.ts';
+import type { RequestRenderer } from './kinds/http/request-renderer.ts';
 import type { ReadText } from '../http-client/file-texts.ts';
 import type { HttpSender } from '../http-client/http-sender.ts';
 import type { HttpConfig } from '../http-client/config/schema.ts';
@@ -29,6 +30,8 @@ export interface ReceiverDeps {
   /** `--web.external-url`, without a trailing slash. */
   readonly externalUrl: string;
   readonly templating: Templating;
+  /** Shared by the `http_configs` of a configuration, because a contact method has the same templates for everyone. */
+  readonly requests: RequestRenderer;
   readonly calls: CallDeps;
   /** A definition's `build` gets it only for an integration that has buttons. */
   readonly buttons?: ButtonDeps | undefined;

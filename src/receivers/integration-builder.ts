@@ -11,7 +11,7 @@ import {
   withNotify,
 } from '../notify/notifier.ts';
 import { NotifyMetrics } from '../notify/notify.metrics.ts';
-import { tracedIntegrations, tracedSender } from '../notify/traced.ts';
+import { tracedNotifier, tracedSender } from '../notify/traced.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
 import type { ButtonTokens } from './buttons/deps.ts';
@@ -22,7 +22,9 @@ import { hasPublicHostName } from './calls/twilio.ts';
 import { createReceiverDeps } from './create-receiver-deps.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { RECEIVER_KINDS } from './kinds.ts';
-import { throttleLargeGroups } from './large-notifications.ts';
+import { RequestRenderer } from './kinds/http/request-renderer.ts';
+import { largeGroupThrottle } from './large-notifications.ts';
+import { LazyNotifier } from './lazy-notifier.ts';
 import type { MessageLocale } from './locale/schema.ts';
 import { withLocale } from './locale/with-locale.ts';
 import { NotifierAdapter } from './notifier-adapter.ts';
@@ -37,6 +39,9 @@ const NO_PUBLIC_URL =
   '--web.external-url has no public host name for Twilio to reach; calls ring, but their outcomes and key presses are unavailable';
 
 type TextOptions = ConstructorParameters<typeof NotificationTexts>[0];
+
+/** Adds what all types have in common to the notifier of an integration. */
+type Decorate = (integration: Integration, receiver: ReceiverConfig) => Notifier;
 
 /** The part of a loaded configuration that integrations are built from. */
 export interface ReceiversConfig {
@@ -65,7 +70,7 @@ export interface AcknowledgementDeps {
 /** Builds the integrations of each configuration on the connections and metrics that they all share. */
 @Injectable()
 export class IntegrationBuilder {
-  readonly #shared: Omit<ReceiverDeps, 'templating' | 'calls'>;
+  readonly #shared: Omit<ReceiverDeps, 'templating' | 'requests' | 'calls'>;
   readonly #texts: Omit<TextOptions, 'library' | 'locateTemplate'>;
   #hasWarned = false;
 
@@ -106,6 +111,7 @@ export class IntegrationBuilder {
     const deps: ReceiverDeps = {
       ...this.#shared,
       templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
+      requests: new RequestRenderer(),
       calls: { language: config.extensions?.page?.language ?? 'en', links: answers },
       buttons: {
         services: config.extensions?.acknowledge?.buttons ?? {},
@@ -116,24 +122,64 @@ export class IntegrationBuilder {
         return isTraced ? tracedSender(this.tracing, sender) : sender;
       },
     };
-    const adapted = new Map<string, readonly Integration[]>();
-    const receivers = config.receivers.filter(({ name }) => names.has(name));
-    yield* forEachInSteps(receivers, (receiver) => {
-      const { name, contact } = receiver;
-      const built = buildIntegrations([receiver], deps, this.adapter).get(name) ?? [];
-      adapted.set(
-        name,
-        built.map((each) => {
-          const monitored = this.#monitoredNotifier(each, contact?.person);
-          const localized = withLocale(monitored, config.extensions?.messages);
-          return { ...each, notifier: linkingDigests(localized, withDigestLink) };
-        }),
+    const throttle = largeGroupThrottle(this.#shared.clock);
+    const locale = config.extensions?.messages;
+    const decorate: Decorate = (integration, { contact }) => {
+      const monitored = this.#monitoredNotifier(integration, contact?.person);
+      const notifier = linkingDigests(withLocale(monitored, locale), withDigestLink);
+      return throttle(
+        isTraced ? tracedNotifier(this.tracing, { ...integration, notifier }) : notifier,
       );
-    });
-    return throttleLargeGroups(
-      isTraced ? tracedIntegrations(this.tracing, adapted) : adapted,
-      this.#shared.clock,
+    };
+    const built = new Map<string, readonly Integration[]>();
+    yield* forEachInSteps(
+      config.receivers.filter(({ name }) => names.has(name)),
+      (receiver) => built.set(receiver.name, this.#buildReceiver(receiver, deps, decorate)),
     );
+    return built;
+  }
+
+  /**
+   * A person's notifiers are built to find their errors, then dropped, and built again on first use. Those that start to read
+   * a file are kept, because their destination is unknown until the read has finished.
+   */
+  #buildReceiver(
+    receiver: ReceiverConfig,
+    deps: ReceiverDeps,
+    decorate: Decorate,
+  ): readonly Integration[] {
+    const reads = new Set<string>();
+    const readText: ReceiverDeps['readText'] = (path) => {
+      reads.add(path);
+      return deps.readText(path);
+    };
+    const built = this.#integrationsOf(receiver, receiver.contact ? { ...deps, readText } : deps);
+    const isLazy = receiver.contact !== undefined && reads.size === 0;
+    return built.map((each, position) => ({
+      ...each,
+      notifier: isLazy
+        ? this.#lazyNotifier(receiver, position, deps, decorate)
+        : decorate(each, receiver),
+    }));
+  }
+
+  /** A method of its own, so that the closure does not retain the notifier that was dropped. */
+  #lazyNotifier(
+    receiver: ReceiverConfig,
+    position: number,
+    deps: ReceiverDeps,
+    decorate: Decorate,
+  ): Notifier {
+    return new LazyNotifier(() => {
+      const integrations = receiver.integrations.slice(position, position + 1);
+      const [integration] = this.#integrationsOf({ ...receiver, integrations }, deps);
+      if (integration === undefined) throw new RangeError(`no integration at ${position}`);
+      return decorate(integration, receiver);
+    });
+  }
+
+  #integrationsOf(receiver: ReceiverConfig, deps: ReceiverDeps): readonly Integration[] {
+    return buildIntegrations([receiver], deps, this.adapter).get(receiver.name) ?? [];
   }
 
   /**

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { ManualClock } from '../base/testing/manual-clock.ts';
-import type { Integration, Notification } from '../notify/notifier.ts';
-import { throttleLargeGroups } from './large-notifications.ts';
+import type { Notification, Notifier } from '../notify/notifier.ts';
+import { largeGroupThrottle } from './large-notifications.ts';
 
 const notification = (alerts: number): Notification =>
   ({ alerts: Array.from({ length: alerts }) }) as unknown as Notification;
@@ -9,24 +9,15 @@ const notification = (alerts: number): Notification =>
 it('sends large groups one per event loop turn, and small ones immediately', async () => {
   const clock = new ManualClock();
   const notified: number[] = [];
-  const integration = (index: number): Integration => ({
-    name: 'webhook',
-    type: 'webhook',
-    index,
-    receiver: 'r',
-    sendResolved: true,
-    notifier: {
-      notify: () => {
-        notified.push(index);
-        return Promise.resolve({ kind: 'sent' });
-      },
+  const notifierAt = (index: number): Notifier => ({
+    notify: () => {
+      notified.push(index);
+      return Promise.resolve({ kind: 'sent' });
     },
   });
-  const built = throttleLargeGroups(new Map([['r', [0, 1, 2].map(integration)]]), clock);
+  const notifiers = [0, 1, 2].map(notifierAt).map(largeGroupThrottle(clock));
   const notifyAll = (alerts: number): Promise<unknown>[] =>
-    (built.get('r') ?? []).map(({ notifier }) =>
-      notifier.notify(notification(alerts), new AbortController().signal),
-    );
+    notifiers.map((each) => each.notify(notification(alerts), new AbortController().signal));
   await Promise.all(notifyAll(100));
   expect(notified.splice(0)).toEqual([0, 1, 2]);
   const large = notifyAll(101);

@@ -133,9 +133,10 @@ export function receiverSchema({
   isContactMethod = false,
 }: ReceiverOptions): Schema<GivenReceiver> {
   const kinds = extensions ? RECEIVER_KINDS : INTEGRATION_KINDS;
+  const keys = kinds.map((kind) => [kind, listKey(kind)] as const);
   const lists = Object.fromEntries(
-    kinds.map((kind) => [
-      listKey(kind),
+    keys.map(([kind, key]) => [
+      key,
       lazy<unknown>(() => list(kind === 'webhook' ? webhookConfig() : settingsSchema(kind))),
     ]),
   );
@@ -169,8 +170,8 @@ export function receiverSchema({
       name,
       labels: { ...labels, name },
       ...extensionsOf(given ?? {}, report),
-      integrations: kinds.flatMap((kind) =>
-        (items[listKey(kind)] ?? []).map(
+      integrations: keys.flatMap(([kind, key]) =>
+        (items[key] ?? []).map(
           // Safe: the list was parsed by this type's schema.
           (item, index) => ({ kind, index, given: item }) as GivenIntegration,
         ),
@@ -222,8 +223,11 @@ function settingsSchema(kind: SendingKind): Schema<GivenSettings | undefined> {
   const schema: KindSchema<unknown> = RECEIVERS[kind].schema;
   const { shape, hasHttpConfig } = schema;
   const http = hasHttpConfig === false ? {} : { http_config: httpConfig() };
+  const templates = schema.createTemplateChecker?.();
   return transform(object({ send_resolved: bool(), ...http, ...shape() }), (given, report) => {
-    if (given !== undefined) schema.check?.(given, report);
+    if (given === undefined) return undefined;
+    schema.check?.(given, report);
+    templates?.check(given, report);
     return given;
   });
 }

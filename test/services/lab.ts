@@ -110,7 +110,7 @@ export class Lab {
     const [integration] = integrations.get('team') ?? [];
     this.#integration = integration;
     const sample = { groupLabels: Pairs.empty } as Notification;
-    this.isForPeople = integration?.notifier.destinationOf?.(sample).readBy === 'people';
+    this.isForPeople = integration?.notifier.destinationOf?.(sample)?.readBy === 'people';
     const registry = new Registry();
     const notificationLog = new NotificationLog(
       stubRecords(),

@@ -5,6 +5,7 @@ import type { ReceiverDeps } from '../deps.ts';
 import { importFromKind } from '../import-from-kind.ts';
 import { Deliveries } from '../kinds/email/deliveries.ts';
 import { PooledSmtpSender } from '../kinds/email/pooled-smtp-sender.ts';
+import { RequestRenderer } from '../kinds/http/request-renderer.ts';
 import { createHttpSender, tokensOf } from '../../http-client/create-http-sender.ts';
 import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
@@ -27,6 +28,7 @@ export function receiverDeps(
     createHttpSender: (config) => createHttpSender(config, deps),
     externalUrl: 'http://alerts.example',
     templating,
+    requests: new RequestRenderer(),
     calls: {
       language: 'en',
       links: {

@@ -1,6 +1,8 @@
 import { SEVERITIES } from '../../../contract/severity.ts';
 import { messageOf } from '../../../base/errors.ts';
 import type { Report } from '../../../base/schema/schema.ts';
+import type { Secret } from '../../../base/secret.ts';
+import { textFunctions } from '../../../templates/functions/functions.ts';
 import { hasActions } from '../../texts/template-texts.ts';
 import type { RequestData } from './request-data.ts';
 import { RequestRenderer, type RequestTemplates } from './request-renderer.ts';
@@ -13,6 +15,8 @@ const URL_FIELDS =
   'url can use .Key, .Thread, .Status and .Severity; put text in query, form or json';
 const REQUEST_FIELDS =
   'request templates can use .Text, .Title, .Summary, .AckURL, .Key, .Thread, .Status and .Severity, and for calls .TwiML, .Speech, .AnswerURL and .StatusURL; use labels in message';
+const UNESCAPED_TEXT =
+  'unescaped alert text in XML or HTML could add elements; pipe it through html, as in {{ .Text | html }}';
 
 /** Every status and severity, with empty texts and with texts that contain markup. */
 const SAMPLES: readonly RequestData[] = (['firing', 'resolved'] as const).flatMap((Status) =>
@@ -35,36 +39,53 @@ const SAMPLES: readonly RequestData[] = (['firing', 'resolved'] as const).flatMa
 );
 
 type Path = readonly (string | number)[];
+type GivenRequest = Partial<RequestTemplates> & { readonly url?: Secret | undefined };
 
-/** Renders the request templates with sample data. They have no plain-text fallback, so a failure is an error. */
-export function checkRequest(
-  url: string | undefined,
-  templates: RequestTemplates,
-  report: Report,
-): void {
-  const renderer = new RequestRenderer();
-  const renderSamples = (
-    path: Path,
-    hint: string,
-    render: (data: RequestData) => string,
-  ): readonly string[] => {
-    try {
-      return SAMPLES.map(render);
-    } catch (error) {
-      const message = messageOf(error);
-      report(message.includes("can't evaluate field") ? `${message}; ${hint}` : message, { path });
-      return [];
+/**
+ * Renders request templates with sample data. They have no plain-text fallback, so a failure is an error. Remembers its
+ * results, because a contact method repeats its templates for each person.
+ */
+export class RequestChecker {
+  readonly #functions = textFunctions();
+  readonly #problemsByTemplate = new Map<string, string | undefined>();
+
+  check({ url, query, form, json }: GivenRequest, report: Report): void {
+    const urlProblem = url && this.#checkUrl(url.reveal());
+    if (urlProblem !== undefined) report(urlProblem, { path: ['url'] });
+    for (const [path, template] of stringsIn({ query, form, json }, [])) {
+      if (!hasActions(template)) continue;
+      if (!this.#problemsByTemplate.has(template))
+        this.#problemsByTemplate.set(template, this.#checkValue(template));
+      const problem = this.#problemsByTemplate.get(template);
+      if (problem !== undefined) report(problem, { path });
     }
-  };
-  if (url !== undefined) renderSamples(['url'], URL_FIELDS, (data) => renderer.url(url, data));
-  for (const [path, template] of stringsIn(templates, [])) {
-    const values = renderSamples(path, REQUEST_FIELDS, (data) => renderer.value(template, data));
-    if (CLOSING_TAG.test(template) && values.some((value) => value.includes(INJECTED_TAG)))
-      report(
-        'unescaped alert text in XML or HTML could add elements; pipe it through html, as in {{ .Text | html }}',
-        { path },
-      );
   }
+
+  #checkUrl(url: string): string | undefined {
+    const renderer = new RequestRenderer(this.#functions);
+    try {
+      for (const data of hasActions(url) ? SAMPLES : SAMPLES.slice(0, 1)) renderer.url(url, data);
+      return undefined;
+    } catch (error) {
+      return describe(error, URL_FIELDS);
+    }
+  }
+
+  #checkValue(template: string): string | undefined {
+    const renderer = new RequestRenderer(this.#functions);
+    try {
+      const values = SAMPLES.map((data) => renderer.value(template, data));
+      const isInjected = values.some((value) => value.includes(INJECTED_TAG));
+      return isInjected && CLOSING_TAG.test(template) ? UNESCAPED_TEXT : undefined;
+    } catch (error) {
+      return describe(error, REQUEST_FIELDS);
+    }
+  }
+}
+
+function describe(error: unknown, fieldsHint: string): string {
+  const message = messageOf(error);
+  return message.includes("can't evaluate field") ? `${message}; ${fieldsHint}` : message;
 }
 
 export function usesField(

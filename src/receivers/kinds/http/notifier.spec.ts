@@ -250,7 +250,7 @@ describe('.Title and .Summary of ASCII alerts', () => {
 
 describe('an http destination', () => {
   const keyOf = (settings: GivenSettings, changes: Partial<Notification> = {}): unknown =>
-    build(settings).destinationOf?.(aNotification(changes)).key;
+    build(settings).destinationOf?.(aNotification(changes))?.key;
 
   it('is shared by all messages, even if their URLs differ', () => {
     const settings = { url: new Secret('https://service.test/{{ .Key }}') };
