@@ -107,9 +107,10 @@ export class LogReader {
 
   /** When any replica last notified the integration, in any group; -Infinity if unknown, or if that call did not ring. */
   lastNotifiedAtMs(integration: Integration): number {
-    const target = this.#targetsOf(integration.receiver).find(
-      (each) => each.integration === integration,
-    );
+    const { receiver, stepId = receiver } = integration;
+    // Each scrape asks about every integration, and must not create their logs.
+    if (this.#deps.notificationLog.allOf(stepId).length === 0) return -Infinity;
+    const target = this.#targetsOf(receiver).find((each) => each.integration === integration);
     const last = target?.log.lastNotification(integration.sendResolved);
     if (last === undefined) return -Infinity;
     return isUndeliveredCall(callOf(last.entry, this.#deps)?.outcome) ? -Infinity : last.atMs;

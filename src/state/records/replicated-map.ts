@@ -22,28 +22,29 @@ export function compareRecords<T>(rules: ReplicatedRules<T>, a: T, b: T): number
  */
 export class ReplicatedMap<T> {
   readonly #rules: ReplicatedRules<T>;
-  readonly #records = new Map<string, T>();
+  /** Created by the first record, because the notification log has a map for each step and member of a schedule. */
+  #records: Map<string, T> | undefined;
 
   constructor(rules: ReplicatedRules<T>) {
     this.#rules = rules;
   }
 
   get size(): number {
-    return this.#records.size;
+    return this.#records?.size ?? 0;
   }
 
   get(key: string): T | undefined {
-    return this.#records.get(key);
+    return this.#records?.get(key);
   }
 
   values(): IterableIterator<T> {
-    return this.#records.values();
+    return (this.#records ?? []).values();
   }
 
   /** Returns whether the record was accepted: it is not if it has expired or is superseded. */
   merge(record: T, nowNs: bigint): boolean {
     if (this.#rules.expiresAtNs(record) < nowNs) return false;
-    const known = this.#records.get(this.#rules.key(record));
+    const known = this.#records?.get(this.#rules.key(record));
     if (known !== undefined && this.compare(known, record) >= 0) return false;
     this.set(record);
     return true;
@@ -51,12 +52,12 @@ export class ReplicatedMap<T> {
 
   /** Replaces unconditionally. */
   set(record: T): void {
-    this.#records.set(this.#rules.key(record), record);
+    (this.#records ??= new Map()).set(this.#rules.key(record), record);
   }
 
   /** Local only: a peer that still has the record brings it back. */
   delete(key: string): void {
-    this.#records.delete(key);
+    this.#records?.delete(key);
   }
 
   compare(a: T, b: T): number {
@@ -66,9 +67,9 @@ export class ReplicatedMap<T> {
   /** Drops expired records, and returns their keys. */
   collect(nowNs: bigint): string[] {
     const dropped: string[] = [];
-    for (const [key, record] of this.#records) {
+    for (const [key, record] of this.#records ?? []) {
       if (this.#rules.expiresAtNs(record) > nowNs) continue;
-      this.#records.delete(key);
+      this.delete(key);
       dropped.push(key);
     }
     return dropped;
