@@ -1,7 +1,9 @@
 import { isAbsolute, join as joinPath } from 'node:path';
+import { ReadAhead } from '../base/schema/read-ahead.ts';
 import { object, readTree, reportUnder } from '../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema, Shape } from '../base/schema/schema.ts';
 import type { Steps } from '../base/time-slices.ts';
+import { nodeAt } from '../base/yaml/source.ts';
 import { createMatcherParser } from '../labels/matchers/matcher-parser.ts';
 import type { MatcherMode, MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { checkLinkKey } from '../receivers/calls/check-link-key.ts';
@@ -37,10 +39,20 @@ interface MainOptions {
 
 const SECTIONS = Object.entries<ExtensionSection<unknown, unknown, Config>>(sections);
 
-export function extensionsSchema(parser: MatcherParser): Schema<Fields<Shape> | undefined> {
-  return object(
-    Object.fromEntries(SECTIONS.map(([, section]) => [section.key, section.schema(parser)])),
-  );
+/** `longLists` receives the readers of the sections that can be parsed in steps, by key. */
+export function extensionsSchema(
+  parser: MatcherParser,
+  longLists = new Map<string, ReadAhead<unknown>>(),
+): Schema<Fields<Shape> | undefined> {
+  const entries = SECTIONS.map(([, section]) => {
+    const schema = section.schema(parser, (item) => {
+      const reader = new ReadAhead(item);
+      longLists.set(section.key, reader);
+      return reader.schema;
+    });
+    return [section.key, schema] as const;
+  });
+  return object(Object.fromEntries(entries));
 }
 
 /**
@@ -58,9 +70,12 @@ export function* extendConfig(
   /** In the order of the file, including those that were skipped as undefined. */
   readonly receivers: Config['receivers'];
 }> {
-  const schema = extensionsSchema(createMatcherParser(mode));
+  const longLists = new Map<string, ReadAhead<unknown>>();
+  const schema = extensionsSchema(createMatcherParser(mode), longLists);
   const locator = yield* parseExtensions(texts, schema, expander);
+  for (const [key, reader] of longLists) yield* reader.read(nodeAt(locator.tree, [key]));
   const result = readTree(schema, locator.tree);
+  yield;
   const issues: Issue[] = [...result.issues];
   const report: Report = (message, { code = 'invalid', path = [], known = [] } = {}) =>
     issues.push({ code, message, path, known });
@@ -82,7 +97,8 @@ export function* extendConfig(
     origin: locator.origin,
     skippedReferences,
   };
-  const contacts = expandContacts(values.people, values.contactMethods, {
+  yield;
+  const contacts = yield* expandContacts(values.people, values.contactMethods, {
     inheritance: { ...config.global, join },
     report,
     locationOf: (path) => locator.locationOf(path),
@@ -92,6 +108,7 @@ export function* extendConfig(
     extendReceivers([...config.receivers, ...contacts], extensions),
     values,
   );
+  yield;
   const onCall = {
     ...values,
     schedules: values.schedules.map((each) => withoutFormerMembers(each, nowMs)),
@@ -107,6 +124,7 @@ export function* extendConfig(
   if (issues.length === 0) checkNotices(onCall, reportReference);
   if (issues.length > 0)
     throw new ConfigError(issues.map((issue) => locator.problem(issue)).sort(byPosition));
+  yield;
   const warnings = [
     ...followUpWarnings(values.receivers, receivers).map((warning) => ({
       ...warning,

@@ -17,13 +17,17 @@ export interface SectionContext<Main = MainNames> {
   readonly report: Report;
 }
 
+/** Has the items of a section parsed one at a time, so that a reload does not block the event loop. See `ReadAhead`. */
+export type InSteps = <Item>(item: Schema<Item>) => Schema<Item>;
+
 /**
  * One top-level key of the extensions file. `Given` is the output of the schema, `Value` is what the feature reads from
  * `config.extensions`, and `Main` is the part of the main configuration that the section reads.
  */
 export interface ExtensionSection<Given, Value = Given | undefined, Main = MainNames> {
   readonly key: string;
-  schema(parser: MatcherParser): Schema<Given | undefined>;
+  /** A list that grows with the number of teams passes the schema of its items through `inSteps`. */
+  schema(parser: MatcherParser, inSteps: InSteps): Schema<Given | undefined>;
   /**
    * Checks names and references, if the key is present. The server only warns about issues with the code
    * `undefined_name`, so `resolve` and the feature must tolerate those references.

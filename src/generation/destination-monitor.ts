@@ -5,6 +5,7 @@ import { MINUTE_MS } from '../base/duration.ts';
 import { rereadTextFile } from '../base/node/text-file.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { Scheduler } from '../base/scheduler.ts';
+import { TimeSlices } from '../base/time-slices.ts';
 import { destinationFiles, destinationsDigest } from './destinations-digest.ts';
 import type { RoutingConfig } from './generation-builder.ts';
 
@@ -27,6 +28,7 @@ export class DestinationMonitor implements Reloadable<RoutingConfig> {
 
   constructor(
     private readonly sharing: AlertSharing,
+    private readonly slices: TimeSlices,
     private readonly clock: Clock,
     scheduler: Scheduler,
   ) {
@@ -42,7 +44,8 @@ export class DestinationMonitor implements Reloadable<RoutingConfig> {
   async prepare({ config }: RoutingConfig): Promise<Commit> {
     if (!this.sharing.comparesDestinations) return () => undefined;
     const files = new Map(destinationFiles(config).map((path) => [path, '']));
-    const next = { digest: destinationsDigest(config), files, isReading: false };
+    const digest = await this.slices.run(destinationsDigest(config));
+    const next = { digest, files, isReading: false };
     await settlesWithin(this.clock, READ_TIMEOUT_MS, readFiles(next));
     return () => this.#apply(next);
   }

@@ -15,7 +15,7 @@ export const receiversSection: ExtensionSection<
   MainNames & { readonly global: Omit<Inheritance, 'join'> }
 > = {
   key: 'receivers',
-  schema: (matchers) => list(receiverSchema({ extensions: true, matchers })),
+  schema: (matchers, inSteps) => list(inSteps(receiverSchema({ extensions: true, matchers }))),
   check(receivers, context) {
     checkNames(receivers, context);
     checkFollowUps(receivers, context.main, context.report);

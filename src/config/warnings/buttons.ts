@@ -33,10 +33,11 @@ export function buttonWarnings(
   config: Config,
 ): readonly UnlocatedWarning[] {
   const services = config.extensions?.acknowledge.buttons ?? {};
+  const byName = new Map(config.receivers.map((each) => [each.name, each]));
   return receivers.flatMap(({ receiver, path }) => {
     if (receiver.buttons !== true) return [];
     // With the integrations of both files.
-    const merged = config.receivers.find(({ name }) => name === receiver.name);
+    const merged = byName.get(receiver.name);
     const problems = merged === undefined ? [] : problemsOf(merged, services);
     return problems.map((message) => ({ code, message, path: [...path, 'buttons'] }));
   });

@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/errors.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
+import { finish } from '../../base/time-slices.ts';
 import type { TlsConfig } from '../../http-client/config/schema.ts';
 import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
 import type { IntegrationConfig } from '../../receivers/schema.ts';
@@ -16,7 +17,7 @@ export function certificateWarnings(
   { config, locators }: { readonly config: Config; readonly locators: Locators },
   readTextNow: (path: string) => string,
 ): readonly ConfigWarning[] {
-  const used = routesByReceiver(config, routesOf(config));
+  const used = finish(routesByReceiver(config, routesOf(config)));
   const contexts = new SecureContexts();
   const warnings = new Map<string, ConfigWarning>();
   for (const [index, { name, integrations, contact }] of config.receivers.entries()) {

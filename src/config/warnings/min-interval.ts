@@ -10,16 +10,12 @@ export function minIntervalWarnings(
   given: readonly ReceiverAt[],
   all: readonly ReceiverConfig[],
 ): readonly UnlocatedWarning[] {
+  const fallbackDelayMs = fallbackDelays(all);
   return given.flatMap(({ receiver, path }) =>
     receiver.integrations.flatMap((integration) => {
       if (integration.kind !== 'http' || integration.config.minIntervalMs === 0) return [];
       const { minIntervalMs, isCall } = integration.config;
-      const afterMs = Math.min(
-        ...all
-          .filter((each) => notifies(each, receiver))
-          .flatMap(({ followUps = [] }) => followUps)
-          .map((rule) => (rule.unless === 'delivered' ? rule.afterMs : Infinity)),
-      );
+      const afterMs = fallbackDelayMs(receiver);
       const maxWaitMs = isCall ? afterMs : afterMs + MAX_QUEUED_MS;
       if (minIntervalMs <= maxWaitMs) return [];
       return {
@@ -49,9 +45,23 @@ export function droppedAlertWarnings(given: readonly ReceiverAt[]): readonly Unl
   );
 }
 
-/** Whether `user` pages through the integrations of `owner`. The own integrations of a team with steps are its fallback. */
-function notifies(user: ReceiverConfig, { name, contact }: ReceiverConfig): boolean {
-  const { onCall, step } = user;
-  if (step?.integrationsFrom === name || (step === undefined && user.name === name)) return true;
-  return contact !== undefined && onCall?.suffix === contactName('', contact.method);
+/**
+ * Returns a function for the shortest `unless: delivered` delay among the receivers that page through the integrations of `owner`.
+ * The own integrations of a team with steps are its fallback.
+ */
+function fallbackDelays(all: readonly ReceiverConfig[]): (owner: ReceiverConfig) => number {
+  const byOwner = new Map<string | undefined, number>();
+  const bySuffix = new Map<string | undefined, number>();
+  for (const { name, step, onCall, followUps = [] } of all)
+    for (const { unless, afterMs } of followUps) {
+      if (unless !== 'delivered') continue;
+      const owner = step === undefined ? name : step.integrationsFrom;
+      byOwner.set(owner, Math.min(afterMs, byOwner.get(owner) ?? Infinity));
+      bySuffix.set(onCall?.suffix, Math.min(afterMs, bySuffix.get(onCall?.suffix) ?? Infinity));
+    }
+  return ({ name, contact }) =>
+    Math.min(
+      byOwner.get(name) ?? Infinity,
+      (contact && bySuffix.get(contactName('', contact.method))) ?? Infinity,
+    );
 }

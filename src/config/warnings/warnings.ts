@@ -46,8 +46,8 @@ export function* warningsOf(
   { locators: { main, extensions }, receivers, mode }: WarningOptions,
 ): Steps<Findings> {
   const routes = routesOf(config);
-  const used = routesByReceiver(config, routes);
   yield;
+  const used = yield* routesByReceiver(config, routes);
   const unreachable = yield* unreachableRoutes(config.route);
   const inMainFile = receiversAt(receivers.main);
   const globalFrom = config.global.defaults.smtp_from;
@@ -77,6 +77,7 @@ export function* warningsOf(
     main,
   );
   if (extensions === undefined) return { warnings, notes };
+  yield;
   const inExtensionsFile = [...receiversAt(receivers.extensions), ...contactsAt(config)];
   const bySection = { receivers: used, contact_methods: routesByMethod(config, used) };
   const inExtensions = [

@@ -1,4 +1,5 @@
 import { type Issue, readTree, type Report, reportUnder } from '../../base/schema/schema.ts';
+import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { redactFields } from '../../receivers/redact-fields.ts';
 import { receiverSchema, resolveReceiver } from '../../receivers/schema.ts';
 import type { Inheritance, ReceiverConfig } from '../../receivers/schema.ts';
@@ -13,6 +14,7 @@ import {
 
 /** A mistake in a method affects everyone, so only this many people are reported per method. */
 const MAX_REPORTED_PEOPLE = 3;
+const NO_FIELDS: ReadonlyMap<string, string> = new Map();
 
 interface ContactContext {
   readonly inheritance: Inheritance;
@@ -33,35 +35,43 @@ export function fieldsOf({ tree }: ContactMethod): readonly string[] {
 }
 
 /** One receiver for each person and method, unless the person lacks one of the method's fields. */
-export function expandContacts(
+export function* expandContacts(
   people: readonly Person[],
   methods: readonly ContactMethod[],
   context: ContactContext,
-): readonly ReceiverConfig[] {
-  return methods.flatMap((method, index) => {
+): Steps<readonly ReceiverConfig[]> {
+  const contacts: ReceiverConfig[] = [];
+  for (const [index, method] of methods.entries()) {
     const report = reportUnder(['contact_methods', index], context.report);
     const misplaced = referencesIn(method.tree).filter(isInTemplateAction);
     for (const { path } of misplaced)
       report('invalid reference: ${person.FIELD} is text, so move it out of {{ }}', { path });
-    return misplaced.length > 0 ? [] : expandMethod(people, method, { ...context, report });
-  });
+    if (misplaced.length > 0) continue;
+    const expand = methodExpander(method, { ...context, report });
+    yield* forEachInSteps(people, (person, position) => {
+      const contact = expand(person, position);
+      if (contact !== undefined) contacts.push(contact);
+    });
+  }
+  return contacts;
 }
 
-function expandMethod(
-  people: readonly Person[],
+function methodExpander(
   method: ContactMethod,
   context: ContactContext,
-): readonly ReceiverConfig[] {
+): (person: Person, index: number) => ReceiverConfig | undefined {
   const schema = receiverSchema({ extensions: true, isContactMethod: true });
   const references = referencesIn(method.tree);
   const required = fieldsOf(method);
+  const personalKeys = required.filter((key) => key !== 'name');
   const invalid = new Set<string>();
-  return people.flatMap(({ name: person, fields }, index) => {
+  return ({ name: person, fields }, index) => {
     if (invalid.size >= MAX_REPORTED_PEOPLE || !required.every((each) => fields.has(each)))
-      return [];
-    const personal = new Map(
-      [...fields].filter(([key]) => key !== 'name' && required.includes(key)),
-    );
+      return undefined;
+    const personal =
+      personalKeys.length === 0
+        ? NO_FIELDS
+        : new Map([...fields].filter(([key]) => personalKeys.includes(key)));
     const report: Report = (message, details) => {
       invalid.add(person);
       const location = context.locationOf(['people', index]);
@@ -86,7 +96,7 @@ function expandMethod(
       report(`invalid ${formatFields(each)}: expected text without {{`, { path: each.path });
     const result = readTree(schema, substitute(method.tree, fields));
     for (const { message, ...details } of result.issues) reportRedacted(message, details);
-    if (!('value' in result)) return [];
+    if (!('value' in result)) return undefined;
     if (result.value.integrations.length === 0)
       report('missing integration, such as email_configs');
     const name = contactName(person, method.name);
@@ -97,7 +107,7 @@ function expandMethod(
       labels: { name },
       contact: { person, method: method.name, fields: personal },
     };
-  });
+  };
 }
 
 function formatFields({ fields }: Reference): string {

@@ -35,7 +35,7 @@ export interface ContactMethod {
 
 export const peopleSection: ListSection<Person> = {
   key: 'people',
-  schema: () => limitedList(personSchema(), 'people', MAX_PEOPLE),
+  schema: (_parser, inSteps) => limitedList(inSteps(personSchema()), 'people', MAX_PEOPLE),
   check(people, { report }) {
     checkUniqueNames('people', people, report);
     const nameOfUser = new Map<string, string>();

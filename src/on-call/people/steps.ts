@@ -31,8 +31,9 @@ export function expandSteps(
   members: Members,
 ): readonly ReceiverConfig[] {
   const byName = new Map(receivers.map((each) => [each.name, each]));
+  const schedules = new Map(members.schedules.map((each) => [each.name, each]));
   const chains = receivers.map((each) =>
-    each.escalation ? chainOf(each, each.escalation, byName, members.schedules) : [each],
+    each.escalation ? chainOf(each, each.escalation, byName, schedules) : [each],
   );
   return [
     ...chains.flatMap((chain) => chain.slice(0, 1)),
@@ -61,7 +62,7 @@ function chainOf(
   team: ReceiverConfig,
   given: readonly StepConfig[],
   receivers: ReceiversByName,
-  schedules: readonly ScheduleConfig[],
+  schedules: ReadonlyMap<string, ScheduleConfig>,
 ): readonly ReceiverConfig[] {
   const steps = withIds(team.name, given).map((step, index) =>
     index > 0 && step.target.kind === 'receiver' && escalatesItself(step.target, receivers)
@@ -80,14 +81,13 @@ function chainOf(
     labels: team.labels,
     integrations: [],
   });
+  const teamSchedules = given.flatMap(({ target }) =>
+    target.kind === 'schedule' ? (schedules.get(target.schedule) ?? []) : [],
+  );
   const chain = steps.flatMap(({ id, target, isGenerated }, index) => {
     if (!isGenerated) return [];
     const next = steps[index + 1];
-    const { onCall, integrationsFrom } = recipientOf(
-      target,
-      receivers,
-      schedulesOf(given, schedules),
-    );
+    const { onCall, integrationsFrom } = recipientOf(target, receivers, teamSchedules);
     const receiver = index === 0 ? team : generated(id);
     const rules = rulesTo(next?.rule && { ...next.rule, receiver: next.id }, fallback.id);
     return {
@@ -123,15 +123,6 @@ function nameOf(target: StepTarget): string {
     case 'receiver':
       return `receiver:${target.receiver}`;
   }
-}
-
-function schedulesOf(
-  steps: readonly StepConfig[],
-  schedules: readonly ScheduleConfig[],
-): readonly ScheduleConfig[] {
-  return steps.flatMap(({ target }) =>
-    schedules.filter(({ name }) => target.kind === 'schedule' && name === target.schedule),
-  );
 }
 
 function recipientOf(

@@ -20,16 +20,16 @@ interface OnCallWarning {
   readonly path: readonly (string | number)[];
 }
 
-/** The names of the receivers that an on-call receiver can notify. */
-export function contactsOf(
-  { onCall }: ReceiverConfig,
+/** Returns a function that lists the names of the receivers that an on-call receiver can notify. */
+export function contactLookup(
   schedules: readonly ScheduleConfig[],
-): readonly string[] {
-  const schedule = schedules.find(({ name }) => name === onCall?.schedule);
-  if (onCall === undefined || schedule === undefined) return [];
-  return membersOf(schedule)
-    .concat(onCall.person ?? [])
-    .map((member) => member + onCall.suffix);
+): (receiver: ReceiverConfig) => readonly string[] {
+  const members = new Map(schedules.map((each) => [each.name, membersOf(each)]));
+  return ({ onCall }) => {
+    if (onCall === undefined) return [];
+    const people = members.get(onCall.schedule)?.concat(onCall.person ?? []) ?? [];
+    return people.map((member) => member + onCall.suffix);
+  };
 }
 
 /** For checks only: former members need no receivers. Without `nowMs`, that includes everyone who will leave. */
@@ -49,6 +49,7 @@ export function withoutFormerMembers(
 /** What the main file lacks has the code `undefined_name`, which the server tolerates: such a member counts as a gap. */
 export function checkOnCall({ schedules, given, receivers }: OnCallFiles, report: Report): void {
   const byName = new Map(receivers.map((each) => [each.name, each]));
+  const contactsOf = contactLookup(schedules);
   for (const [index, receiver] of given.entries()) {
     if (receiver.onCall === undefined) continue;
     const path = ['receivers', index, 'on_call'];
@@ -63,7 +64,7 @@ export function checkOnCall({ schedules, given, receivers }: OnCallFiles, report
       reportMissing(
         `receiver ${JSON.stringify(receiver.name)} has no integrations: add one, to be notified when nobody is on call`,
       );
-    for (const name of contactsOf(receiver, schedules)) {
+    for (const name of contactsOf(receiver)) {
       const contact = byName.get(name);
       const subject = `receiver ${JSON.stringify(name)} of schedule ${JSON.stringify(schedule)}`;
       if (contact === undefined) reportMissing(`undefined ${subject}: define it in the main file`);
@@ -84,7 +85,7 @@ export function checkCalendarFeeds({ schedules, acknowledge }: OnCallFiles, repo
 }
 
 export function onCallWarnings({ schedules, given }: OnCallFiles): readonly OnCallWarning[] {
-  const contacts = new Set(given.flatMap((each) => contactsOf(each, schedules)));
+  const contacts = new Set(given.flatMap(contactLookup(schedules)));
   return given.flatMap(({ name, followUps = [] }, index) => {
     if (followUps.length === 0 || !contacts.has(name)) return [];
     const message = `follow_ups of ${JSON.stringify(name)} do not apply when it is notified through a schedule; set them on the receiver with on_call`;

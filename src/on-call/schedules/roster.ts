@@ -55,6 +55,7 @@ export class Roster {
   readonly schedules: ReadonlyMap<string, Schedule>;
   readonly receivers: ReadonlyMap<string, OnCallReceiver>;
   readonly escalations: readonly EscalationDuties[];
+  readonly #bySchedule: ReadonlyMap<Schedule, readonly OnCallReceiver[]>;
   readonly #overrides: OverrideSource;
   readonly #shifts = new Map<string, Shift & { readonly revision: number }>();
   readonly #moved = new Map<Schedule, { revision: number; overrides: ReadonlySet<Override> }>();
@@ -63,9 +64,12 @@ export class Roster {
   constructor(config: RosterConfig, zones: Zones, overrides: OverrideSource) {
     const { receivers, timeIntervals, extensions } = config;
     this.#overrides = overrides;
-    const named = receivers.flatMap(({ onCall }) => (onCall?.person === undefined ? [] : onCall));
+    const named = Map.groupBy(
+      receivers.flatMap(({ onCall }) => (onCall?.person === undefined ? [] : onCall)),
+      ({ schedule }) => schedule,
+    );
     const namedIn = ({ name }: ScheduleConfig): readonly string[] =>
-      named.filter(({ schedule }) => schedule === name).flatMap(({ person }) => person ?? []);
+      named.get(name)?.flatMap(({ person }) => person ?? []) ?? [];
     const intervals = new TimeMuter(timeIntervals, zones);
     this.schedules = new Map(
       extensions?.schedules.map((each) => [
@@ -87,14 +91,13 @@ export class Roster {
         return [[name, { config: onCall, step, schedule, contacts: new Map(contacts) }] as const];
       }),
     );
+    this.#bySchedule = Map.groupBy(this.receivers.values(), ({ schedule }) => schedule);
     this.escalations = escalationDuties(receivers, this.receivers);
   }
 
   /** Every rotation has a next member, who is the backup only if a step or receiver pages them. */
   pagesBackup(schedule: Schedule): boolean {
-    return [...this.receivers.values()].some(
-      (each) => each.schedule === schedule && each.config.next,
-    );
+    return this.#bySchedule.get(schedule)?.some(({ config }) => config.next) === true;
   }
 
   /** The overrides that apply to a schedule, including the ended and deleted ones. */
@@ -119,8 +122,8 @@ export class Roster {
     period: Period,
     overrides = this.overridesOf(schedule.config.name),
   ): Generator<Coverage> {
-    const receivers = [...this.receivers.values()].filter(
-      (each) => each.schedule === schedule && each.config.person === undefined,
+    const receivers = (this.#bySchedule.get(schedule) ?? []).filter(
+      ({ config }) => config.person === undefined,
     );
     const ifReachable = (member: string | undefined, isBackup: boolean): string | undefined => {
       const ofRole = receivers.filter(({ config }) => config.next === isBackup);

@@ -62,7 +62,7 @@ export function membersOf({ rotations, substitutes }: ScheduleConfig): readonly 
 
 export const schedulesSection: ListSection<ScheduleConfig> = {
   key: 'schedules',
-  schema: (parser) => itemList(scheduleSchema(parser)),
+  schema: (parser, inSteps) => itemList(inSteps(scheduleSchema(parser))),
   check(schedules, { main, report }) {
     checkUniqueNames('schedules', schedules, report);
     for (const [i, { rotations }] of schedules.entries())
