@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AccessControl } from '../access/access-control.ts';
 import { AccessModule } from '../access/access.module.ts';
+import { AlertsModule } from '../alerts/alerts.module.ts';
 import { ExpectedAlertsModule } from '../alerts/expected/expected-alerts.module.ts';
 import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
 import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
@@ -60,6 +61,7 @@ const RELOADABLE = [
   imports: [
     AccessModule,
     AcknowledgementsModule,
+    AlertsModule,
     AlertSharingModule,
     AnnouncementsModule,
     EventRecorderModule,

@@ -3,6 +3,7 @@ import { CodedError } from '../base/errors.ts';
 import { REJECT_SHARE } from '../base/memory/heap-shares.ts';
 import { HeapThreshold, THRESHOLD_MARGIN } from '../base/memory/heap-threshold.ts';
 import type { Heap } from '../base/memory/heap.ts';
+import type { MemoryBudget } from '../base/reloadable.ts';
 import type { Steps } from '../base/time-slices.ts';
 
 const MIB = 1024 * 1024;
@@ -22,9 +23,11 @@ const BLOCK_SCALAR_HEADER = /(?:^|\s)[|>][-+\d]*\s*(?:#.*)?$/;
  * because there is no previous configuration to keep. A reload that needs less than `THRESHOLD_MARGIN` of the heap always
  * passes, so that a route can be fixed while a storm fills the heap.
  */
-export class ReloadBudget {
+export class ReloadBudget implements MemoryBudget {
   readonly #heap: Heap;
   readonly #clock: Pick<Clock, 'monotonic'>;
+  /** The lowest heap usage since the reload began, from which its growth is measured. */
+  #lowestBytes = Infinity;
 
   constructor(heap: Heap, clock: Pick<Clock, 'monotonic'>) {
     this.#heap = heap;
@@ -37,23 +40,34 @@ export class ReloadBudget {
    * @throws CodedError
    */
   *run<T>(texts: readonly string[], steps: Steps<T>): Steps<T> {
-    const marginBytes = THRESHOLD_MARGIN * this.#heap.limitBytes;
     let estimateBytes = 0;
     for (const text of texts) estimateBytes += BYTES_PER_LINE * (yield* settingLines(text));
-    if (estimateBytes > marginBytes && this.#isExceeded(estimateBytes))
+    if (estimateBytes > this.#marginBytes && this.#isExceeded(estimateBytes))
       throw this.#error('about', estimateBytes, this.#heap.usedBytes());
-    let lowestBytes = this.#heap.usedBytes();
+    return yield* this.limit(steps);
+  }
+
+  *limit<T>(steps: Steps<T>): Steps<T> {
+    const marginBytes = this.#marginBytes;
+    const grownBytes = (): number => {
+      const usedBytes = this.#heap.usedBytes();
+      this.#lowestBytes = Math.min(this.#lowestBytes, usedBytes);
+      return usedBytes - this.#lowestBytes;
+    };
+    this.#lowestBytes = Math.min(this.#lowestBytes, this.#heap.usedBytes());
     for (let count = 1; ; count++) {
       const step = steps.next();
       if (step.done === true) return step.value;
       yield;
       if (count % STEPS_PER_CHECK !== 0) continue;
-      lowestBytes = Math.min(lowestBytes, this.#heap.usedBytes());
-      const grownBytes = (): number => this.#heap.usedBytes() - lowestBytes;
       // The check collects garbage, so the growth is read again.
       if (grownBytes() > marginBytes && this.#isExceeded() && grownBytes() > marginBytes)
-        throw this.#error('more than', grownBytes(), lowestBytes);
+        throw this.#error('more than', grownBytes(), this.#lowestBytes);
     }
+  }
+
+  get #marginBytes(): number {
+    return THRESHOLD_MARGIN * this.#heap.limitBytes;
   }
 
   /** Uses a new threshold, which has no earlier result to repeat, so `true` always follows a garbage collection. */
