@@ -6,7 +6,7 @@ import { checkUniqueNames, itemList, type ListSection } from '../../config/exten
 import { BACKUP } from '../../receivers/escalation-schema.ts';
 import { receiverSchema } from '../../receivers/schema.ts';
 
-const MAX_PEOPLE = 2000;
+const MAX_PEOPLE = 10_000;
 const MAX_METHODS = 10;
 const MAX_FIELDS = 32;
 const MAX_NAME_LENGTH = 100;

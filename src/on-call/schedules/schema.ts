@@ -19,7 +19,7 @@ import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { type LabelTexts, labelValues, matcherList } from '../../labels/schema.ts';
 import { type NoticeConfig, noticesSchema } from './notices-schema.ts';
 
-const MAX_SCHEDULES = 200;
+const MAX_SCHEDULES = 1000;
 const MAX_ROTATIONS = 100;
 const MAX_MEMBERS = 100;
 const MAX_SHIFT_DAYS = 366;
