@@ -112,8 +112,12 @@ describe('an edit', () => {
     const { id, startsAt } = await save({ ...requestOf('keep'), annotations: { ticket: '1' } });
     const endsAt = inHours(5);
     expect(await save({ key: 'k', id, startsAt: inHours(-1), endsAt })).toMatchObject({
-      ...{ id, startsAt, endsAt },
-      ...{ comment: 'keep', createdBy: 'ada', annotations: { ticket: '1' } },
+      id,
+      startsAt,
+      endsAt,
+      comment: 'keep',
+      createdBy: 'ada',
+      annotations: { ticket: '1' },
     });
   });
 

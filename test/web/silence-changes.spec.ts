@@ -114,7 +114,10 @@ describe("a machine's silences", () => {
   async function openPair(job: string, suffix = ''): Promise<void> {
     const is = (name: string, value: string): object => ({ name, operator: '=', value });
     const { text } = await postJson(world.at('api/ext/v1/silences'), {
-      ...{ key: job, durationMs: 2 * HOUR_MS, createdBy: 'ada', comment: 'reboot' },
+      key: job,
+      durationMs: 2 * HOUR_MS,
+      createdBy: 'ada',
+      comment: 'reboot',
       matchers: [is('job', job), is('node', 'a')],
       also: [[is('job', job), is('instance', 'a:9100')]],
     });

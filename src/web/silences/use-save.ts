@@ -26,7 +26,13 @@ export function useSave({ current, save, change, forget }: Editor<Draft>): () =>
     const key = attempt && sameMatchers(attempt.matchers, matchers) ? attempt.key : formKey;
     change({ attempt: { key, matchers } });
     const saved = await saveSilence({
-      ...{ key, id, matchers, also, createdBy, comment, annotations },
+      key,
+      id,
+      matchers,
+      also,
+      createdBy,
+      comment,
+      annotations,
       ...(startMs !== undefined && { startsAt: new Date(startMs).toISOString() }),
       ...(endMs === undefined ? { durationMs } : { endsAt: new Date(endMs).toISOString() }),
     }).catch((error: unknown) => {
