@@ -45,6 +45,10 @@ export function* heldAlertsField(
   yield* forEachInSteps(store.values(), (alert) => {
     if (completeness.holdOf(alert) !== undefined) held.push(alert.labels);
   });
+  return heldAlertsOf(held);
+}
+
+export function heldAlertsOf(held: readonly LabelSet[]): Pick<StatusResponse, 'heldAlerts'> {
   if (held.length === 0) return {};
   const page = held.slice(0, MAX_LISTED).map((labels) => ({
     fingerprint: labels.fingerprint,

@@ -77,18 +77,23 @@ it('does not suggest a heartbeat if one is monitored', async () => {
   await page.close();
 });
 
-it('links the held alerts from an empty alert list', async () => {
+it.each([
+  ['an empty', '#/alerts?receiver=database'],
+  ['another', '#/alerts'],
+])('links the held alerts from %s alert list', async (_, hash) => {
   const world = await World.start();
   cleanup.defer(() => world.stop());
+  await world.post([{ labels: { alertname: 'Other' } }]);
   const { page } = await browser.open(world.at('#/silences'));
   const heldAlerts = { count: 1, page: [{ fingerprint: '00ab', title: 'DiskFull · db-1' }] };
-  await page.route('**/api/ext/v1/status', async (route) => {
-    const status = (await (await route.fetch()).json()) as object;
-    await route.fulfill({ json: { ...status, heldAlerts } });
+  await page.route('**/api/ext/v1/alerts?*', async (route) => {
+    const list = (await (await route.fetch({ headers: {} })).json()) as object;
+    await route.fulfill({ json: { ...list, heldAlerts } });
   });
-  await page.goto(world.at('#/alerts'));
+  await page.goto(world.at(hash));
   await page.reload();
   await page.getByText('1 alert is no longer reported').waitFor();
+  expect(await page.getByText('may have resolved').count()).toBe(0);
   expect(await page.getByRole('link', { name: 'DiskFull · db-1' }).getAttribute('href')).toBe(
     '#/explain?fingerprint=00ab',
   );

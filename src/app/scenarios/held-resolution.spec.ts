@@ -2,6 +2,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
+import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
+import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { finish } from '../../base/time-slices.ts';
 import { ExplainService } from '../../explain/explain.service.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import { Silences } from '../../muting/silences/silences.ts';
@@ -70,6 +73,12 @@ async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
     await cluster.advance(1000);
     return (await found).heldAlerts;
   };
+  const heldInList = async (params: Readonly<Record<string, readonly string[]>>) => {
+    const service = app.get(AlertsService);
+    const list = service.cachedList(alertListQuery.parse(params));
+    await cluster.advance(1000);
+    return finish(service.groupsPage(await list, { limit: 10, offset: 0 }, 1)).heldAlerts?.count;
+  };
   const silence = async (alertname: string): Promise<void> => {
     const { nowMs } = cluster;
     const times = { startsAtNs: msToNs(nowMs), endsAtNs: msToNs(nowMs + 60 * MINUTE) };
@@ -87,7 +96,7 @@ async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
   await cluster.advance(10 * MINUTE);
   expect(await explainHold()).toMatchObject({ delays: 'resolution' });
   sent.length = 0;
-  return { cluster, post, explainHold, heldAlerts, silence, sent, failing };
+  return { cluster, post, explainHold, heldAlerts, heldInList, silence, sent, failing };
 }
 
 describe('a held resolution', () => {
@@ -106,6 +115,14 @@ describe('a held resolution', () => {
     expect(await heldAlerts()).toMatchObject({ count: 1, page: [{ title: 'A' }] });
     await cluster.advance(10 * MINUTE);
     expect(await heldAlerts()).toBeUndefined();
+  });
+
+  it('is in the alert lists whose filters match it, also while other alerts fire', async () => {
+    const { heldInList } = await startHold({ lasting: ['B'] });
+    expect(await heldInList({})).toBe(1);
+    expect(await heldInList({ receiver: ['chat'], filter: ['alertname=A'] })).toBe(1);
+    expect(await heldInList({ receiver: ['phone'] })).toBeUndefined();
+    expect(await heldInList({ filter: ['alertname=B'] })).toBeUndefined();
   });
 
   it('is sent to an escalation step before the new alert reaches it', async () => {

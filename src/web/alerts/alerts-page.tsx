@@ -15,7 +15,7 @@ import { Failure, Loading } from '../ui/states.tsx';
 import { AlertList } from './alert-list.tsx';
 import { alertsHref, readAlertsView, type AlertsView } from './alerts-url.ts';
 import { Facets } from './facets.tsx';
-import { NoAlerts } from './no-alerts.tsx';
+import { HeldAlerts, NoAlerts } from './no-alerts.tsx';
 import { Toolbar } from './toolbar.tsx';
 import { useListing } from './use-listing.ts';
 import { ListContext } from './view-context.ts';
@@ -74,6 +74,7 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
             <SaveView key={description} view={view} proposed={description} />
           </Toolbar>
         </div>
+        <HeldAlerts of={first.data?.heldAlerts} />
         <div className="alerts-body">
           {facets && <Facets selection={listing} onFilter={filter} />}
           <Listed listing={listing} view={view} first={first} onChange={change} onFilter={filter} />

@@ -1,13 +1,13 @@
 import { Button } from '@mantine/core';
 import type { ReactElement } from 'react';
 import type { AlertsResponse } from '../../contract/alerts.ts';
-import type { StatusResponse } from '../../contract/status.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { notificationsHref } from '../notifications/notifications-url.ts';
 import { useStatus } from '../queries/server.ts';
 import { LastAlert } from '../status/last-alert.tsx';
 import { Empty } from '../ui/states.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { explainAlertHref, STATES, type AlertsView } from './alerts-url.ts';
 
 /**
@@ -42,7 +42,7 @@ export function NoAlerts({
   if (filtered)
     return (
       <Empty icon="search" title={t('empty.filtered')}>
-        <span className="soft">{t('empty.filteredText')}</span>
+        {!response.heldAlerts && <span className="soft">{t('empty.filteredText')}</span>}
         <a className="button button-small button-primary" href={historyHref(view)}>
           {t('empty.history')}
         </a>
@@ -66,7 +66,6 @@ function NothingFiring(): ReactElement {
   const { data } = useStatus();
   return (
     <Empty icon="bell" title={t('empty.noAlerts')}>
-      {data?.heldAlerts && <HeldAlerts of={data.heldAlerts} />}
       {data && (
         <div className="soft">
           {t('empty.lastAlert')}
@@ -77,22 +76,24 @@ function NothingFiring(): ReactElement {
   );
 }
 
-function HeldAlerts({
-  of: { count, page },
+export function HeldAlerts({
+  of,
 }: {
-  readonly of: NonNullable<StatusResponse['heldAlerts']>;
-}): ReactElement {
+  readonly of: AlertsResponse['heldAlerts'];
+}): ReactElement | null {
   const t = useT();
+  if (of === undefined) return null;
+  const { count, page } = of;
   return (
-    <div>
+    <WarningBox role="status">
       {t('empty.held', { n: count })}
       {page.map(({ fingerprint, title }) => (
-        <div key={fingerprint}>
-          <a href={explainAlertHref(fingerprint)}>{visibleText(title)}</a>
-        </div>
+        <a key={fingerprint} className="block text-link" href={explainAlertHref(fingerprint)}>
+          {visibleText(title)}
+        </a>
       ))}
       {count > page.length && t('preview.more', { n: count - page.length })}
-    </div>
+    </WarningBox>
   );
 }
 

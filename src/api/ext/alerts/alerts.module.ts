@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
 import { AlertsModule } from '../../../alerts/alerts.module.ts';
 import { ConfigModule } from '../../../config/config.module.ts';
 import { ExplainModule } from '../../../explain/explain.module.ts';
@@ -12,6 +13,7 @@ import { AlertsService } from './alerts.service.ts';
 
 @Module({
   imports: [
+    CompletenessModule,
     AcknowledgementsModule,
     AlertsModule,
     ConfigModule,
