@@ -12,7 +12,7 @@ import {
   type ConfigWarning,
   type Path,
 } from '../problem.ts';
-import { type Conflict, mergeValues } from './merge.ts';
+import { type Conflict, mergeFiles } from './merge.ts';
 import { type Origin, originOf } from './origins.ts';
 import { type ExtensionsText, filesOf, pathOf } from './texts.ts';
 
@@ -50,7 +50,7 @@ export class ExtensionsDocument {
     const problems: ConfigProblem[] = [];
     const merged =
       first &&
-      mergeValues([first, ...others], (conflict) =>
+      mergeFiles([first, ...others], (conflict) =>
         problems.push(...this.#explain(conflict, schema)),
       );
     if (problems.length > 0) throw new ConfigError(problems.sort(byPosition));

@@ -7,7 +7,7 @@ import type { Origin } from './origins.ts';
 const MAX_MAP_DEPTH = 1;
 
 /** The value that one file has at a path. */
-export interface FileValue {
+interface FileValue {
   readonly file: string;
   readonly tree: Tree;
 }
@@ -25,7 +25,7 @@ interface Merged {
 }
 
 /** Concatenates lists and merges sections. A key without a value yields to the same key in another file. */
-export function mergeValues(
+export function mergeFiles(
   values: readonly [FileValue, ...FileValue[]],
   onConflict: (conflict: Conflict) => void,
   path: Path = [],
@@ -45,7 +45,7 @@ export function mergeValues(
     const tree = emptyRecord<Tree>();
     const children = new Map<string, Origin>();
     for (const [key, each] of valuesByKey(given)) {
-      const child = mergeValues(each, onConflict, [...path, key]);
+      const child = mergeFiles(each, onConflict, [...path, key]);
       tree[key] = child.tree;
       children.set(key, child.origin);
     }
