@@ -46,5 +46,7 @@ it('a night on call follows the expected timeline to the second', async () => {
     '02:40:30 db-chat A B',
     '02:55:30 db-oncall A B',
     '07:20:30 incidents -A -B',
+    '07:20:30 db-chat -A -B',
+    '07:20:30 db-oncall -A -B',
   ]);
 });
