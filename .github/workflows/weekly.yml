@@ -12,7 +12,7 @@ jobs:
   long:
     uses: ./.github/workflows/ci.yml
     with:
-      groups: '["extended", "network", "load-balancer", "upgrade", "real-network", "soak", "overload", "endurance-month", "endurance-year", "synapse", "real-time", "future"]'
+      groups: '["extended", "network", "load-balancer", "upgrade", "real-network", "soak", "scale", "overload", "endurance-month", "endurance-year", "synapse", "real-time", "future"]'
       timeout-minutes: 150
 
   # Not in the container of ci.yml, because it needs the runner's Docker, kind and kubectl.
