@@ -1,6 +1,5 @@
 import { type Integration, type Notifier, withNotify } from './notifier.ts';
 import type { Flush, FlushReport } from './flush.ts';
-import type { HttpSender } from '../http-client/http-sender.ts';
 import { inSpan, type Tracer } from '../telemetry/tracing/tracer.ts';
 
 /** Starts a new trace for each flush. */
@@ -39,30 +38,4 @@ export function tracedNotifier(tracer: Tracer, { name: kind, notifier }: Integra
       return result;
     });
   });
-}
-
-/**
- * Creates a span per request and propagates the trace. Records only the host: URLs can be secret.
- */
-export function tracedSender(tracer: Tracer, sender: HttpSender): HttpSender {
-  return {
-    send: (request) => {
-      const { method, url, headers } = request;
-      const host = URL.parse(url)?.hostname ?? '';
-      const attributes = { 'http.request.method': method, 'server.address': host };
-      return inSpan(
-        tracer,
-        { name: `HTTP ${method}`, kind: 'client', attributes },
-        async (span) => {
-          const traced = { ...headers, ...span.headers() };
-          const response = await sender.send({ ...request, headers: traced });
-          span.set({ 'http.response.status_code': response.status });
-          if (response.status >= 400) span.fail('');
-          return response;
-        },
-      );
-    },
-    redact: (text) => sender.redact(text),
-    close: () => sender.close(),
-  };
 }

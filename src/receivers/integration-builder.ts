@@ -11,7 +11,8 @@ import {
   withNotify,
 } from '../notify/notifier.ts';
 import { NotifyMetrics } from '../notify/notify.metrics.ts';
-import { tracedNotifier, tracedSender } from '../notify/traced.ts';
+import { tracedNotifier } from '../notify/traced.ts';
+import { tracedSender } from '../telemetry/tracing/traced-sender.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
 import type { ButtonTokens } from './buttons/deps.ts';

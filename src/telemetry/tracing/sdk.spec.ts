@@ -17,7 +17,7 @@ import { startProxy } from '../../receivers/testing/test-proxy.ts';
 import { collectorOf } from './collector.ts';
 import type { TracingConfig } from './schema.ts';
 import { openSdk } from './sdk.ts';
-import { tracedSender } from '../../notify/traced.ts';
+import { tracedSender } from './traced-sender.ts';
 import { inSpan } from './tracer.ts';
 import type { OpenTracer } from './tracing.ts';
 
