@@ -28,7 +28,12 @@ export const firingSummarySchema = model(
       'One entry per integration, in route order, followed by escalations.',
     ),
     acknowledgements: array(
-      z.object({ at: timestamp(), by: optional(string()), comment: optional(string()) }),
+      z.object({
+        at: timestamp(),
+        by: optional(string()),
+        comment: optional(string()),
+        withdrawn: flag('It was withdrawn, and the user has not acknowledged since.'),
+      }),
       'The first acknowledgement or takeover by each user, oldest first.',
     ),
     incomplete: flag('The history of this firing has a gap.'),

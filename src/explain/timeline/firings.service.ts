@@ -55,6 +55,11 @@ export class FiringsService {
 function outcomeOf(timeline: Timeline | undefined): Outcome {
   if (timeline === undefined) return { recipients: [], acknowledgements: [], incomplete: true };
   const { receivers, events, gaps } = timeline;
+  const isWithdrawn = (user: string | undefined): boolean =>
+    events.findLast(
+      ({ kind, by, owner }) =>
+        user !== undefined && (kind === 'acknowledged' ? by : owner) === user,
+    )?.kind === 'unacknowledged';
   return {
     recipients: receivers.flatMap(({ receiver, step, via, integrations }) =>
       integrations.map(({ person, method, state }) => ({
@@ -69,7 +74,12 @@ function outcomeOf(timeline: Timeline | undefined): Outcome {
     acknowledgements: events
       .filter(({ kind }) => kind === 'acknowledged')
       .filter(({ by }, i, all) => all.findIndex((other) => other.by === by) === i)
-      .map(({ at, by, comment }) => ({ at, ...(by && { by }), ...(comment && { comment }) })),
+      .map(({ at, by, comment }) => ({
+        at,
+        ...(by && { by }),
+        ...(comment && { comment }),
+        ...(isWithdrawn(by) && { withdrawn: true }),
+      })),
     ...(gaps.length > 0 && { incomplete: true }),
   };
 }

@@ -60,9 +60,9 @@ function Outcome({
       <RecipientLine of={inState('failed')} state="failed" />
       <RecipientLine of={inState('unknown')} state="unknown" />
       <RecipientLine of={paged} state="paged" />
-      {acknowledgements.map(({ at, by = '', comment }) => (
-        <Line key={by} styleClass="who-good" icon="user-check">
-          {t('firings.acknowledged', {
+      {acknowledgements.map(({ at, by = '', comment, withdrawn }) => (
+        <Line key={by} styleClass={withdrawn ? 'who-plain' : 'who-good'} icon="user-check">
+          {t(withdrawn ? 'firings.withdrawn' : 'firings.acknowledged', {
             who: visibleText(by) || t('silence.nobody'),
             duration: formatDuration(Date.parse(at) - Date.parse(startsAt), language, true),
           })}

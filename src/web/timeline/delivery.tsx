@@ -153,6 +153,7 @@ function Statement({ of, isFiring, isForecast }: DeliveryProps): ReactElement {
         </>
       );
     case 'no integrations':
+      if (of.betweenFlushes) return <>{t('delivery.beforeFlap')}</>;
       return <>{t(isForecast ? 'delivery.wouldNot.no integrations' : `delivery.${state}`)}</>;
     case 'unknown':
     case 'not sent':

@@ -163,8 +163,14 @@ function Title({
     case 'acknowledged':
     case 'unacknowledged':
     case 'resolved':
-      if (of.included === true)
-        return <strong>{t('timeline.included', { who: visibleText(by ?? '') })}</strong>;
+      if (of.included ?? of.continued)
+        return (
+          <strong>
+            {t(of.included ? 'timeline.included' : 'acknowledge.continued', {
+              who: visibleText(by ?? ''),
+            })}
+          </strong>
+        );
       return (
         <strong>
           {by === undefined

@@ -34,8 +34,13 @@ export const acknowledgements = {
   'acknowledge.withdraw': 'Withdraw for {n} alerts',
   'acknowledge.withdraw_one': 'Withdraw',
   'acknowledge.withdrawn': 'Acknowledgement withdrawn',
+  'acknowledge.stillBy': 'Withdrawn, but still acknowledged by {who}',
+  'acknowledge.continued': 'Still acknowledged by {who} after the flap',
   'acknowledge.notWithdrawn': 'Not withdrawn, because {who} has taken it over: {name}',
   'acknowledge.withdrawnAt': 'withdrawn at',
+
+  'rejected.firedAgain': 'Not saved: the alert has fired again. Reload the page and review it.',
+  'rejected.notFiring': 'Not saved: the alert is no longer firing.',
 
   'handover.open': 'Take over or extend',
   'handover.title': 'Take over, extend or add a note',

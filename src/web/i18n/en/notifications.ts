@@ -4,6 +4,7 @@ export const notifications = {
   'firings.byNotification': 'By notification',
   'firings.none': 'No firings found',
   'firings.acknowledged': 'Acknowledged by {who} after {duration}',
+  'firings.withdrawn': 'Withdrawn: acknowledged by {who} after {duration}',
   'firings.unacknowledged': 'No acknowledgement recorded',
   'firings.incomplete': 'The history may be incomplete',
 

@@ -11,6 +11,7 @@ export const timeline = {
   'delivery.wasMuted': 'was not notified:',
   'delivery.not sent': 'was not notified',
   'delivery.resolved before flush': 'was not notified: the alert resolved before it was due',
+  'delivery.beforeFlap': 'was notified before the flap',
   'delivery.previous firing': 'was not notified of this firing',
   'delivery.omitted': 'was not notified of this alert',
   'delivery.acknowledgement': 'was not notified: canceled by an acknowledgement',

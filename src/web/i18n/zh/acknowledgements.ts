@@ -31,8 +31,13 @@ export const acknowledgements = {
   'acknowledge.withdraw': '撤回 {n} 条告警的确认',
   'acknowledge.withdraw_one': '撤回',
   'acknowledge.withdrawn': '已撤回确认',
+  'acknowledge.stillBy': '已撤回，但 {who} 的确认仍然有效',
+  'acknowledge.continued': '告警抖动后，{who} 的确认仍然有效',
   'acknowledge.notWithdrawn': '未撤回，因为 {who} 已接手：{name}',
   'acknowledge.withdrawnAt': '撤回于',
+
+  'rejected.firedAgain': '未保存：告警已再次触发，请刷新页面后核对。',
+  'rejected.notFiring': '未保存：告警已不再触发。',
 
   'handover.open': '接手或延长',
   'handover.title': '接手、延长或添加备注',

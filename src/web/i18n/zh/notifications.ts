@@ -4,6 +4,7 @@ export const notifications = {
   'firings.byNotification': '按通知',
   'firings.none': '没有找到触发记录',
   'firings.acknowledged': '{who} 在 {duration}后确认',
+  'firings.withdrawn': '已撤回：{who} 曾在 {duration}后确认',
   'firings.unacknowledged': '没有确认记录',
   'firings.incomplete': '历史记录可能不完整',
 

@@ -11,6 +11,7 @@ export const timeline = {
   'delivery.wasMuted': '未通知：',
   'delivery.not sent': '未通知',
   'delivery.resolved before flush': '未通知：告警在发送前已恢复',
+  'delivery.beforeFlap': '已在告警抖动前收到通知',
   'delivery.previous firing': '未收到本次触发的通知',
   'delivery.omitted': '未收到此告警的通知',
   'delivery.acknowledgement': '未通知：告警已确认，通知已取消',
