@@ -16,11 +16,17 @@ import {
 } from './schema.ts';
 
 const MAX_ALERTS = 10_000;
+/** A selection in the web UI can span many acknowledgements. */
+const MAX_PREVIEWED_ALERTS = 100_000;
 const YEAR_MS = 366 * 24 * 3_600_000;
 const text = z.string().check(z.maxLength(1000));
 const durationMs = z.int().check(z.minimum(0), z.maximum(YEAR_MS));
 
 export const acknowledgeRequest = z.object({
+  key: described(
+    z.optional(z.string().check(z.minLength(1), z.maxLength(100))),
+    'A random idempotency key. Repeating the request with the same key has no further effect, on any replica.',
+  ),
   alerts: described(
     z.optional(z.array(fingerprint).check(z.minLength(1), z.maxLength(MAX_ALERTS))),
     'Fingerprints, which may include muted alerts. Set either this or `group`.',
@@ -45,6 +51,7 @@ export const acknowledgeRequest = z.object({
 export type AcknowledgeRequest = z.infer<typeof acknowledgeRequest>;
 
 export const updateAcknowledgementRequest = z.object({
+  key: acknowledgeRequest.shape.key,
   by: acknowledgeRequest.shape.by,
   takeOver: described(z.optional(z.boolean()), 'Makes `by` the owner.'),
   forMs: described(
@@ -55,6 +62,29 @@ export const updateAcknowledgementRequest = z.object({
   via: acknowledgeRequest.shape.via,
 });
 export type UpdateAcknowledgementRequest = z.infer<typeof updateAcknowledgementRequest>;
+
+export const acknowledgementPreviewRequest = z.object({
+  alerts: described(
+    z.optional(z.array(fingerprint).check(z.maxLength(MAX_PREVIEWED_ALERTS))),
+    'Fingerprints. Defaults to all alerts of `remove`.',
+  ),
+  remove: described(z.optional(text), 'The ID of an acknowledgement that would be removed.'),
+});
+export type AcknowledgementPreviewRequest = z.infer<typeof acknowledgementPreviewRequest>;
+
+export const acknowledgementPreviewSchema = model(
+  'AcknowledgementPreview',
+  'Who has acknowledged some alerts.',
+  () => ({
+    forMs: integer('The default duration; 0 lasts until the alerts resolve.'),
+    owners: array(
+      string(),
+      'The owners of the active acknowledgements of any of the alerts, except `remove`.',
+    ),
+    owner: optional(string(), 'The owner of `remove`. Omitted if it has ended for these alerts.'),
+  }),
+);
+export type AcknowledgementPreview = Infer<typeof acknowledgementPreviewSchema>;
 
 export const acknowledgementUpdateSchema = model(
   'AcknowledgementUpdate',
@@ -109,6 +139,10 @@ export const acknowledgementViewSchema = model(
     until: optional(timestamp(), 'Omitted if it lasts until the alerts resolve.'),
     withdrawnAt: optional(timestamp()),
     alerts: integer('Number of alerts originally acknowledged, except those removed since.'),
+    titles: optional(
+      array(string()),
+      'The names and objects of up to three of them. Omitted if unknown.',
+    ),
     included: optional(
       integer(),
       'Number of alerts that have joined since, except those removed. Omitted unless `includeNew` was set.',

@@ -12,6 +12,10 @@ export const sourceResponseSchema = model(
 export type SourceResponse = Infer<typeof sourceResponseSchema>;
 
 export const resolveAlertRequest = z.object({
+  startedBy: described(
+    z.optional(z.iso.datetime({ offset: true })),
+    'The `startsAt` that the user saw. Makes the request idempotent: it succeeds if that firing has resolved, and never resolves a later one.',
+  ),
   by: described(
     z.optional(z.string().check(z.maxLength(100))),
     'For the audit log. Ignored if the request is authenticated.',

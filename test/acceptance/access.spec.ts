@@ -135,6 +135,7 @@ describe('every route', () => {
       `POST ${EXT}/explain`,
       `POST ${EXT}/silences/preview`,
       `POST ${EXT}/silences/expire/preview`,
+      `POST ${EXT}/acknowledgements/preview`,
       `POST ${EXT}/escalations/preview`,
       `POST ${EXT}/schedules/{name}/overrides/{id}/preview`,
       `POST ${EXT}/schedules/{name}/swaps/{id}/preview`,

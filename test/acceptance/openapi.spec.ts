@@ -171,6 +171,7 @@ it('documents the responses of every operation', async () => {
   await call('POST /silences/expire/preview', 200, { body: { ids: [silenceId] } });
   await call('POST /silences/expire', 200, { body: { ids: [silenceId, 'unknown'] } });
   await call('DELETE /silences/named/{name}', 204, { target: named.target });
+  await call('POST /acknowledgements/preview', 200, { body: { remove: acknowledgement.id } });
   await call('POST /acknowledgements/{id}/updates', 200, {
     target: `/acknowledgements/${acknowledgement.id}/updates`,
     body: { by: 'bob', takeOver: true, forMs: 86_400_000, comment: 'night shift' },

@@ -85,6 +85,25 @@ it('pages another team only if its schedule allows it', async () => {
   expect(await statusOf('b.meyer', 'schedules/open/pages', request)).toBe(403);
 });
 
+it('resolves their own page of another team, but not that of a colleague', async () => {
+  const client = clientOf(world.server.url, { 'x-forwarded-user': 'a.smith' });
+  const { text } = await client('POST', '/api/ext/v1/schedules/open/pages', {
+    id: 'own',
+    message: 'Help',
+  });
+  const { fingerprint } = JSON.parse(text) as { fingerprint: string };
+  const path = `alerts/${fingerprint}/resolve`;
+  expect(await statusOf('bob', path)).toBe(403);
+  expect(await statusOf('a.smith', path, { startedBy: '2020-01-01T00:00:00Z' })).toBe(409);
+  const page = await openAsAlice(`#/alerts/${fingerprint}`);
+  await page.getByRole('button', { name: 'Resolve' }).click();
+  const request = page.waitForRequest(/resolve$/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Resolve' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  expect(await statusOf('a.smith', path, (await request).postDataJSON() as object)).toBe(204);
+  await page.close();
+});
+
 it('tests their own contact methods, and nothing else', async () => {
   const page = await openAsAlice('#/status');
   const buttons = page.getByRole('table', { name: 'Receivers' }).getByRole('button');

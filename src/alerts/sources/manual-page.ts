@@ -39,7 +39,7 @@ export function pageAlert(
   { schedule, id, message, by }: ManualPage,
   labels: StringMap,
 ): IncomingAlert {
-  const annotations = { summary: message, description: `Paged by ${by}.` };
+  const annotations = { summary: message, description: descriptionOf(by) };
   const alert = { id: `${schedule}:${id}`, labels, annotations, status: 'firing' } as const;
   return {
     ...alert,
@@ -52,6 +52,15 @@ export function pageAlert(
 
 export function isManualPage(alert: Pick<Alert, 'annotations'>): boolean {
   return storedIdentity(alert).startsWith(NAME);
+}
+
+/** `by` is as in `ManualPage`. */
+export function isPagedBy(alert: Pick<Alert, 'annotations'>, by: string): boolean {
+  return isManualPage(alert) && alert.annotations.get('description') === descriptionOf(by);
+}
+
+function descriptionOf(by: string): string {
+  return `Paged by ${by}.`;
 }
 
 /** The message of a notification's most urgent alert, on one line, if that is a manual page; otherwise empty. */

@@ -6,6 +6,8 @@ import {
   AcknowledgementsService,
   canUndoByLink,
 } from '../../on-call/acknowledgements/acknowledgements.service.ts';
+import { requestIdOf } from '../../on-call/acknowledgements/repeated-request.ts';
+import { hasApplied } from '../../on-call/acknowledgements/updates.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import type { Caller } from '../access/caller.ts';
 import { acknowledgementState, Audit } from '../audit/audit.ts';
@@ -63,7 +65,10 @@ export class LinkAcknowledgements {
     const inclusionsOf =
       form.includeNew === true ? this.incidents.planner({ groups, seenAtMs }) : undefined;
     const request = { fingerprints: form.alerts, seenAtMs, by, comment, forMs, inclusionsOf };
-    const result = await this.service.acknowledgeByLink(alerts, request);
+    const result = await this.service.acknowledgeByLink(alerts, {
+      ...request,
+      requestId: formId(form),
+    });
     if (result === undefined) {
       const { open } = this.service.byAcknowledgement(alerts);
       if (open.some(({ labels }) => form.alerts.has(labels.fingerprint)))
@@ -85,16 +90,18 @@ export class LinkAcknowledgements {
   async update(
     id: string,
     linked: LinkedAlerts,
-    { by, comment, takeOver, extend, error }: SubmittedForm,
+    form: SubmittedForm,
     caller: Caller,
   ): Promise<Outcome> {
+    const { by, comment, takeOver, extend, error } = form;
     if (error !== undefined) return { error };
     if (!takeOver && !extend && comment === '') return { error: 'noNote' };
     if (!this.#updatable(linked).has(id)) return { error: 'nothingToUpdate' };
     const forMs = extend ? this.config.current.acknowledgeForMs : undefined;
-    const update = { by, via: 'link', comment, takeOver, forMs } as const;
+    const update = { by, via: 'link', comment, takeOver, forMs, requestId: formId(form) } as const;
     const result = await this.service.update(id, update);
-    if (extend && result.after === result.before) return { error: 'notExtended' };
+    if (extend && result.after === result.before && !hasApplied(result.after, update.requestId))
+      return { error: 'notExtended' };
     await this.audit.recordAcknowledgementUpdate(caller, update, result);
     return { id };
   }
@@ -106,7 +113,8 @@ export class LinkAcknowledgements {
     caller: Caller,
   ): Promise<Outcome> {
     const ended = await this.service.undoByLink(alerts, id, by);
-    if (ended === undefined) return { error: 'nothingToUndo' };
+    // After a double tap, the browser shows the response to the second request.
+    if (ended === undefined) return this.service.hasEnded(id) ? { id } : { error: 'nothingToUndo' };
     await this.audit.record(caller, {
       action: 'acknowledgement withdrawn',
       target: ended.id,
@@ -120,4 +128,9 @@ export class LinkAcknowledgements {
     const wider = this.incidents.includingOthers(groups);
     return new Set([...this.service.updatableByLink(alerts)].filter((id) => !wider.has(id)));
   }
+}
+
+/** The time at which the page was rendered serves as its idempotency key. */
+function formId(form: SubmittedForm): string | undefined {
+  return Number.isNaN(form.seenAtMs) ? undefined : requestIdOf([form, [...form.alerts]]);
 }

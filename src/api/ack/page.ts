@@ -177,23 +177,29 @@ function acknowledgementItem(
   const undo = about.undoable.has(id)
     ? markup`<form method="post" class="undo"><input type="hidden" name="by" value="${by}"><button name="undo" value="${id}">${undoLabel}</button></form>`
     : undefined;
-  return markup`<li><b>${by}</b> ${details}${inclusion === '' ? undefined : markup`<p class="quiet">${inclusion}</p>`}${quote}${undo}${handoverForms(acknowledgement, about, texts)}${alertList(alerts, about, texts, nowMs)}</li>`;
+  return markup`<li><b>${by}</b> ${details}${inclusion === '' ? undefined : markup`<p class="quiet">${inclusion}</p>`}${quote}${undo}${handoverForms(acknowledgement, about, texts, nowMs)}${alertList(alerts, about, texts, nowMs)}</li>`;
 }
 
 /**
  * Anyone but the owner can take over with one tap. The other form's first button only adds the note, because the Enter key
  * presses it.
  */
-function handoverForms({ id, by }: Acknowledgement, about: AckSubject, texts: AckTexts): Markup {
+function handoverForms(
+  { id, by }: Acknowledgement,
+  about: AckSubject,
+  texts: AckTexts,
+  nowMs: number,
+): Markup {
   const { updatable, values, forMs } = about;
   if (!updatable.has(id)) return markup`<p class="quiet">${texts.handOverInWebUi}</p>`;
   const duration = forMs === 0 ? undefined : formatDuration(forMs, texts);
   const isOwner = spokenAuthor(by) === values.by || about.undoable.has(id);
   const style = isOwner || needsAnswer(about) ? undefined : markup` class="primary"`;
   const takeOver = markup`<button${style} name="take-over" value="${id}">${texts.takeOver}</button>`;
-  const oneTap = markup`<form method="post" class="take-over">${nameField(values, texts)}${takeOver}</form>`;
+  const fields = markup`<input type="hidden" name="seen" value="${nowMs}">${nameField(values, texts)}`;
+  const oneTap = markup`<form method="post" class="take-over">${fields}${takeOver}</form>`;
   return markup`${isOwner ? undefined : oneTap}<details><summary>${isOwner ? texts.handOver : texts.extendOrNote}</summary><form method="post" class="handover">
-${nameField(values, texts)}
+${fields}
 <label class="field">${texts.note}<input name="comment" maxlength="${MAX_COMMENT_LENGTH}" autocomplete="off"></label>
 <button name="note" value="${id}">${texts.addNote}</button>${isOwner ? takeOver : undefined}<button name="extend" value="${id}">${texts.extend(duration)}</button>
 </form></details>`;

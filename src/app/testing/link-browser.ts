@@ -66,6 +66,15 @@ export class LinkBrowser {
     else this.html = response.toString();
   }
 
+  /** Submits the same form twice, as a double tap does. The second request reaches another replica. */
+  async pressTwice(name: string): Promise<void> {
+    const { html } = this;
+    await this.press(name);
+    this.html = html;
+    this.#requests++;
+    await this.press(name);
+  }
+
   async #request(
     send: (
       controller: AckController,

@@ -24,7 +24,7 @@ export interface AlertsByAcknowledgement {
 /** What a user submitted on the page behind an acknowledgement link. */
 export interface LinkRequest extends Pick<
   AcknowledgeRequest,
-  'by' | 'comment' | 'forMs' | 'inclusionsOf'
+  'by' | 'comment' | 'forMs' | 'inclusionsOf' | 'requestId'
 > {
   readonly fingerprints: ReadonlySet<string>;
   /** When the page was rendered. The user has not seen later firings. */

@@ -19,6 +19,7 @@ import { covers, scopeOf } from './coverage.ts';
 import type { Inclusion } from './inclusion.ts';
 import { extendedRecord, isSameRequest } from './repeated-request.ts';
 import { deleteAtMs, pastRetention } from './retention.ts';
+import { titlesOf } from './titles.ts';
 import {
   applyInclusion,
   applyUpdate,
@@ -35,6 +36,8 @@ const COLLECT_INTERVAL_MS = 15_000;
 
 export interface AcknowledgeRequest extends Pick<Acknowledgement, 'by' | 'via' | 'comment'> {
   readonly alerts: readonly Alert[];
+  /** From `requestIdOf`. Becomes the ID unless it is in use, so that replicas that both get the request write one record. */
+  readonly requestId?: string | undefined;
   /** 0: until the alerts are resolved. */
   readonly forMs: number;
   /** Keeps the resolved alerts among `alerts`, whose firing continues if they return before the next flush. */
@@ -124,16 +127,25 @@ export class Acknowledgements extends AcknowledgementLookup {
    * acknowledgement. Rejects with a CodedError `LIMIT_EXCEEDED`.
    */
   async add(request: AcknowledgeRequest, nowMs: number): Promise<Acknowledgement | undefined> {
-    const { by, via, comment, forMs, inclusionsOf, includeResolved = false } = request;
+    const { by, via, comment, forMs, inclusionsOf, requestId, includeResolved = false } = request;
     const alerts = request.alerts.filter((alert) => includeResolved || !isResolvedAt(alert, nowMs));
     const scope = scopeOf(alerts, nowMs, this.connection.cluster?.stall?.maxWaitMs ?? 0);
     if (scope.alerts.length === 0) return undefined;
     const until = forMs === 0 ? {} : { untilMs: nowMs + forMs };
-    const id = this.ids.next();
+    const id = requestId === undefined || this.record(requestId) ? this.ids.next() : requestId;
     const clockId = this.connection.cluster?.link.clocks.ownId;
     const times = { atMs: nowMs, ...until, changedAtMs: nowMs, ...(clockId && { clockId }) };
     const included = inclusionsOf && { inclusions: inclusionsOf(alerts) };
-    const requested = { id, ...scope, by, via, comment, ...times, ...included };
+    const requested = {
+      id,
+      ...scope,
+      titles: titlesOf(alerts),
+      by,
+      via,
+      comment,
+      ...times,
+      ...included,
+    };
     const existing = this.#findEquivalent(requested, alerts, nowMs);
     if (existing === undefined)
       this.#deleteEarly(this.#capacity.admit({ record: requested, firing: alerts }, nowMs), nowMs);

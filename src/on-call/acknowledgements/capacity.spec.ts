@@ -108,8 +108,8 @@ describe('more acknowledgements from before startup than the heap share holds', 
     all.restore(ended, NOW);
     for (const pod of PODS.slice(0, 50)) await all.add({ ...ANN, alerts: [pod] }, NOW);
     all.collect(NOW, firing);
-    expect(all.size).toBe(105);
-    expect(await registry.metrics()).toContain('tocsin_acknowledgements_deleted_early_total 45');
+    expect(all.size).toBe(103);
+    expect(await registry.metrics()).toContain('tocsin_acknowledgements_deleted_early_total 47');
     expect(logger.lines).toMatchObject([{ level: 'warn', fields: { share: 'acknowledgements' } }]);
   });
 });

@@ -1,6 +1,13 @@
-// Repeating a request extends its acknowledgement instead of creating another one.
+// A request that is repeated with its idempotency key has no effect. Without one, it extends its acknowledgement.
+import { hash } from 'node:crypto';
 import { type Acknowledgement, expiryMs, withExpiry } from './acknowledgement.ts';
 import { includeAlike } from './inclusion.ts';
+
+/** Equal on every replica for the same key and content, and formatted as a UUID. A changed request is a new one. */
+export function requestIdOf(keyAndContent: readonly unknown[]): string {
+  const hex = hash('sha256', JSON.stringify(keyAndContent)).slice(0, 32);
+  return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+}
 
 /** Whether they differ only in their IDs and times. */
 export function isSameRequest(a: Acknowledgement, b: Acknowledgement): boolean {

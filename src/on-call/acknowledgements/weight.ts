@@ -16,13 +16,23 @@ const INCLUSION_BYTES = 400;
 const LABEL_BYTES = 60;
 
 export function weightOf(record: Acknowledgement): Weight {
-  const { alerts, by, comment, updates = [], inclusions = [], withdrawn = [] } = record;
+  const {
+    alerts,
+    by,
+    comment,
+    updates = [],
+    inclusions = [],
+    withdrawn = [],
+    titles = [],
+  } = record;
   const named = namedAlerts(record).length;
-  let bytes = RECORD_BYTES + textBytes(by, comment, record.original?.by ?? '');
+  let bytes = RECORD_BYTES + textBytes(by, comment, record.original?.by ?? '', ...titles);
   bytes += (alerts.length + withdrawn.length) * ALERT_BYTES;
   bytes += (named - alerts.length) * INCLUDED_ALERT_BYTES;
   for (const each of updates)
-    bytes += UPDATE_BYTES + textBytes(each.by, each.comment, each.takenOverFrom ?? '');
+    bytes +=
+      UPDATE_BYTES +
+      textBytes(each.by, each.comment, each.takenOverFrom ?? '', each.requestId ?? '');
   for (const { sample, equal } of inclusions) {
     bytes += INCLUSION_BYTES;
     for (const label of [...Object.entries(sample), ...equal.map((name) => [name])])

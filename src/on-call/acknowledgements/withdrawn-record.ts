@@ -1,6 +1,7 @@
 import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import { type Acknowledgement, expiryMs, withExpiry } from './acknowledgement.ts';
 import { scopeOf } from './coverage.ts';
+import { titlesOf } from './titles.ts';
 
 /** The ended record of one alert that is withdrawn from `from`, whose times are on the clock `clockId`. */
 export function withdrawnRecord(
@@ -15,6 +16,7 @@ export function withdrawnRecord(
     id: `${id}.${alert.labels.fingerprint}`,
     splitFrom: id,
     ...scopeOf([alert], nowMs, 0),
+    titles: titlesOf([alert]),
     by,
     via,
     comment,

@@ -5,6 +5,10 @@ import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import { LinkBrowser } from '../../app/testing/link-browser.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ANY_FIRING } from '../../explain/history/past-alerts.ts';
+import { FiringsService } from '../../explain/timeline/firings.service.ts';
+import { TimelineService } from '../../explain/timeline/timeline.service.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { NotificationLog } from '../../notify/log/notification-log.ts';
 
 const ROUTE = `'team!="payments"'`;
@@ -112,6 +116,80 @@ it('rejects a form whose alert has fired again, and says so', async () => {
   expect(browser.notice).toContain('have fired again');
   await browser.press('seen');
   expect(browser.notice).toBe('Acknowledged: 1 alert.');
+});
+
+describe('a double tap that reaches two replicas', () => {
+  it('acknowledges and extends once, even before the first change has replicated', async () => {
+    const [team, browser] = await paged(['db-1'], ['a', 'b']);
+    for (const button of ['seen', 'extend']) {
+      team.cluster.network.fault = () => 5000;
+      await browser.pressTwice(button);
+      team.cluster.network.fault = () => 100;
+      await team.cluster.advance(MINUTE_MS);
+      await browser.load();
+    }
+    for (const { parts } of team.replicas.values())
+      expect(
+        [...parts.app.get(Acknowledgements).all].map(({ updates }) => updates?.length),
+      ).toEqual([1]);
+  });
+
+  it('reports the undo', async () => {
+    const [, browser] = await paged(['db-1'], ['a', 'b']);
+    await browser.press('seen');
+    await browser.pressTwice('undo');
+    expect(browser.notice).toBe('Acknowledgement undone.');
+  });
+});
+
+describe('the history of an acknowledgement', () => {
+  it('continues in the timeline after a flap between two flushes', async () => {
+    const [team, browser] = await paged();
+    await browser.press('seen');
+    await team.cluster.advance(10_000);
+    post(team, ['db-1'], 0);
+    await team.cluster.advance(10_000);
+    post(team, ['db-1']);
+    await team.cluster.advance(2 * MINUTE_MS);
+    const { events = [] } = (await team.timeline('Down')) ?? {};
+    expect(events.filter(({ kind }) => kind === 'acknowledged')).toMatchObject([
+      { by: 'alice', continued: true },
+    ]);
+  });
+
+  it('is marked as withdrawn in the list of firings, until the user acknowledges again', async () => {
+    const [team, browser] = await paged();
+    const service = team.replica(0).parts.app.get(FiringsService);
+    const marks = [];
+    for (const button of ['seen', 'undo', 'seen']) {
+      await browser.press(button);
+      const { firings } = await team.settle(service.list({ ...ANY_FIRING, limit: 1 }));
+      marks.push(firings[0]?.acknowledgements.map(({ withdrawn = false }) => withdrawn));
+    }
+    expect(marks).toEqual([[false], [true], [false]]);
+  });
+});
+
+it('reports no recovery while the resolution of an alert without a start is held', async () => {
+  const team = await ExampleTeam.start({ replicas: ['a', 'b'] });
+  const { app } = team.replica(0).parts;
+  team.replica(0).post({
+    labels: { alertname: 'Down', team: 'platform' },
+    // The API sets a missing start to the end.
+    startsAtMs: team.cluster.nowMs + 4 * MINUTE_MS,
+    endsAtMs: team.cluster.nowMs + 4 * MINUTE_MS,
+    generatorUrl: '/graph?g0.expr=up',
+  });
+  await team.cluster.advance(MINUTE_MS);
+  const [alert] = team.replica(0).firing;
+  const [live] = app.get(ActiveGroups).current.all();
+  await team.kill('b');
+  await team.cluster.advance(6 * MINUTE_MS);
+  const browser = new LinkBrowser(team, live?.group.key ?? '');
+  await browser.load();
+  expect(browser.html).toContain('1 alert no longer reported');
+  const timeline = alert && (await team.settle(app.get(TimelineService).timeline(alert.labels)));
+  expect(timeline?.expiry).toBeDefined();
 });
 
 it('escalates a group of 1,000 alerts as a whole', async () => {

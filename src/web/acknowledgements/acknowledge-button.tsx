@@ -6,7 +6,7 @@ import type { Acknowledged } from '../../contract/common.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import {
-  fetchAcknowledgements,
+  fetchAcknowledgementPreview,
   useAcknowledgements,
   withdrawAcknowledgement,
 } from '../queries/acknowledgements.ts';
@@ -115,13 +115,17 @@ function WithdrawButton({ of, alert }: ActionsProps): ReactElement {
   const { id, by, firing, page } = of;
   const name = nameOfAcknowledgement(of, alert);
   const withdraw = useAction(async () => {
-    const { acknowledgements } = await fetchAcknowledgements('active');
-    const owner = acknowledgements.find((each) => each.id === id)?.by;
+    const alerts = alert && [alert.fingerprint];
+    const { owner, owners } = await fetchAcknowledgementPreview({ remove: id, alerts });
     if (owner === undefined) return t('named', { text: t('handover.ended'), name });
     if (owner !== by)
       throw new Error(t('acknowledge.notWithdrawn', { who: visibleText(owner), name }));
     await withdrawAcknowledgement(id, alert?.fingerprint);
-    return t('named', { text: t('acknowledge.withdrawn'), name });
+    const who = visibleText(owners.join(', '));
+    return t('named', {
+      text: t(who ? 'acknowledge.stillBy' : 'acknowledge.withdrawn', { who }),
+      name,
+    });
   });
   const label = t('acknowledge.withdraw', { n: alert ? 1 : Math.max(1, firing) });
   return (

@@ -13,12 +13,17 @@ import { Inclusions } from './inclusions.tsx';
 
 export function AcknowledgementRow({ of }: { readonly of: AcknowledgementView }): ReactElement {
   const t = useT();
-  const { state, by, comment, alerts, firing, page, updates } = of;
+  const { state, by, comment, alerts, firing, page, updates, titles = [] } = of;
   return (
     <article className="silence">
       <div className="silence-text">
         <strong className="acknowledged-names">
-          {page.length === 0 && t('alerts.inGroup', { n: alerts })}
+          {page.length === 0 && (
+            <>
+              {visibleText(titles.join(', '))}
+              <span className="soft">{t('alerts.inGroup', { n: alerts })}</span>
+            </>
+          )}
           {byName(page).map(([name, some]) => (
             <a key={name} href={hrefOf(name, some)}>
               {visibleText(name) || t('alerts.noName')}

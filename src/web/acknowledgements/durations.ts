@@ -1,5 +1,8 @@
 import { HOUR_MS } from '../base/time.ts';
 
-export const DEFAULT_DURATION_MS = 12 * HOUR_MS;
-/** 0 means until resolved. */
-export const PRESETS_MS = [HOUR_MS, 4 * HOUR_MS, DEFAULT_DURATION_MS, 24 * HOUR_MS, 0];
+const PRESETS_MS = [1, 4, 12, 24].map((hours) => hours * HOUR_MS);
+
+/** Adds the server's default. The last one is 0, which means until resolved. */
+export function presetsWith(defaultMs = 0): readonly number[] {
+  return [...new Set([...PRESETS_MS, defaultMs || HOUR_MS].sort((a, b) => a - b)), 0];
+}

@@ -6,6 +6,7 @@ import type {
   AcknowledgementView,
 } from '../../contract/acknowledgements.ts';
 import { serverNow } from '../base/now.ts';
+import { randomId } from '../base/random-id.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { updateAcknowledgement, useAcknowledgements } from '../queries/acknowledgements.ts';
@@ -13,7 +14,7 @@ import { AuthorField, Durations, TextField, useAuthor } from '../ui/form/fields.
 import { FormDialog } from '../ui/form/form.tsx';
 import { EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { useClockText } from '../ui/time.tsx';
-import { PRESETS_MS } from './durations.ts';
+import { presetsWith } from './durations.ts';
 
 /** The names of an acknowledgement's alerts, or of `only` one. */
 export function nameOfAcknowledgement(
@@ -30,6 +31,7 @@ export function HandoverDialog({ of }: { readonly of: AcknowledgementView }): Re
   const clock = useClockText();
   const by = useAuthor();
   const [openedAtMs] = useState(serverNow);
+  const [key] = useState(randomId);
   const [comment, setComment] = useState('');
   const [forMs, setForMs] = useState<number>();
   const opened = { ...of, hasEnded: false };
@@ -42,8 +44,7 @@ export function HandoverDialog({ of }: { readonly of: AcknowledgementView }): Re
   const { by: owner, until, firing } = editor.current;
   const name = nameOfAcknowledgement(of);
   const update = async (takeOver: boolean): Promise<string> => {
-    await editor.latest();
-    await updateAcknowledgement(of.id, { by, takeOver, comment, forMs });
+    await editor.save(() => updateAcknowledgement(of.id, { key, by, takeOver, comment, forMs }));
     return t('named', { text: t(takeOver ? 'handover.takenOver' : 'handover.saved'), name });
   };
   const ownerText = t('who.acknowledged', { who: visibleText(owner) });
@@ -77,7 +78,7 @@ export function HandoverDialog({ of }: { readonly of: AcknowledgementView }): Re
           <span className="field-label">{t('handover.extend', { at: clock(until) })}</span>
           <Durations
             chosenMs={forMs}
-            presetsMs={PRESETS_MS.filter(
+            presetsMs={presetsWith(source.query.data?.forMs).filter(
               (ms) => ms === 0 || ms === forMs || openedAtMs + ms > Date.parse(until),
             )}
             onChoose={(ms) => setForMs(ms === forMs ? undefined : ms)}

@@ -4,6 +4,7 @@ import { ActionButton } from '../access/action.tsx';
 import type { AlertView } from '../../contract/alert-view.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { useAlert } from '../queries/alerts.ts';
 import { resolveAlert } from '../queries/incident-actions.ts';
 import { showDialog } from '../ui/dialog.tsx';
 import { TextField } from '../ui/form/fields.tsx';
@@ -14,10 +15,11 @@ import { Icon } from '../ui/icons.tsx';
 export function ResolveButton({ alert }: { readonly alert: AlertView }): ReactElement | null {
   const t = useT();
   const [source = ''] = (alert.annotations['source_alert_id'] ?? '').split('/');
+  const { data: detail } = useAlert(source === '' ? '' : alert.fingerprint);
   if (source === '') return null;
   return (
     <ActionButton
-      on={{ alerts: [alert] }}
+      on={{ alerts: detail?.isOwnPage ? [] : [alert] }}
       className="button button-small"
       onClick={() => showDialog(<ResolveDialog alert={alert} source={source} />)}
     >
@@ -38,7 +40,7 @@ function ResolveDialog({
   const [comment, setComment] = useState('');
   const name = visibleText(alert.labels['alertname'] ?? t('alerts.noName'));
   const resolve = async (): Promise<string> => {
-    await resolveAlert(alert.fingerprint, { comment: comment.trim() });
+    await resolveAlert(alert.fingerprint, { comment: comment.trim(), startedBy: alert.startsAt });
     return t('named', { text: t('resolve.done'), name });
   };
   return (

@@ -59,6 +59,14 @@ export async function sendDelete(path: string): Promise<void> {
   await request(path, { method: 'DELETE', headers }, WRITE_TIMEOUT_MS);
 }
 
+/** Sends an idempotent request once more if its response is lost. */
+export function withRetry<T>(send: () => Promise<T>): Promise<T> {
+  return send().catch((error: unknown) => {
+    if (error instanceof ApiError && error.status === 0) return send();
+    throw error;
+  });
+}
+
 /** Whether the server responds with 404. @throws ApiError for any other failure. */
 export async function isMissing(path: string, query: Query, signal: AbortSignal): Promise<boolean> {
   try {

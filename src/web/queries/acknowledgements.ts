@@ -1,11 +1,13 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type {
+  AcknowledgementPreview,
+  AcknowledgementPreviewRequest,
   AcknowledgementsResponse,
   AcknowledgementView,
   AcknowledgeRequest,
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
-import { getJson, postJson, sendDelete } from '../base/http.ts';
+import { ApiError, getJson, postJson, sendDelete, withRetry } from '../base/http.ts';
 import { EXT } from './client.ts';
 
 const PATH = `${EXT}/acknowledgements`;
@@ -16,30 +18,43 @@ export function useAcknowledgements(
 ): UseQueryResult<AcknowledgementsResponse> {
   return useQuery({
     queryKey: ['acknowledgements', state],
-    queryFn: ({ signal }) => fetchAcknowledgements(state, signal),
+    queryFn: ({ signal }) => getJson<AcknowledgementsResponse>(PATH, { state }, signal),
   });
 }
 
-export function fetchAcknowledgements(
-  state: AcknowledgementView['state'],
+export function useAcknowledgementPreview(
+  alerts: string[],
+): UseQueryResult<AcknowledgementPreview> {
+  return useQuery({
+    queryKey: ['acknowledgements', 'preview', alerts],
+    gcTime: 0,
+    queryFn: ({ signal }) => fetchAcknowledgementPreview({ alerts }, signal),
+  });
+}
+
+export function fetchAcknowledgementPreview(
+  request: AcknowledgementPreviewRequest,
   signal?: AbortSignal,
-): Promise<AcknowledgementsResponse> {
-  return getJson<AcknowledgementsResponse>(PATH, { state }, signal);
+): Promise<AcknowledgementPreview> {
+  return postJson(`${PATH}/preview`, request, signal);
 }
 
 export function acknowledge(request: AcknowledgeRequest): Promise<AcknowledgementView> {
-  return postJson<AcknowledgementView>(PATH, { ...request, via: 'page' });
+  return withRetry(() => postJson(PATH, { ...request, via: 'page' }));
 }
 
-export async function updateAcknowledgement(
+export function updateAcknowledgement(
   id: string,
   request: UpdateAcknowledgementRequest,
 ): Promise<void> {
-  await postJson(`${PATH}/${encodeURIComponent(id)}/updates`, { ...request, via: 'page' });
+  const path = `${PATH}/${encodeURIComponent(id)}/updates`;
+  return withRetry(() => postJson(path, { ...request, via: 'page' }));
 }
 
-/** Withdraws an acknowledgement, or only the alert with the given fingerprint. */
+/** Withdraws an acknowledgement, or only the alert with the given fingerprint. Succeeds if it has already ended. */
 export function withdrawAcknowledgement(id: string, fingerprint?: string): Promise<void> {
-  const path = `${PATH}/${encodeURIComponent(id)}`;
-  return sendDelete(fingerprint === undefined ? path : `${path}/alerts/${fingerprint}`);
+  const path = `${PATH}/${encodeURIComponent(id)}${fingerprint ? `/alerts/${fingerprint}` : ''}`;
+  return withRetry(() => sendDelete(path)).catch((error: unknown) => {
+    if (!(error instanceof ApiError && error.status === 404)) throw error;
+  });
 }

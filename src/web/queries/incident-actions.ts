@@ -7,7 +7,7 @@ import type {
   PageResponse,
 } from '../../contract/incident-actions.ts';
 import type { ResolveAlertRequest } from '../../contract/sources.ts';
-import { getJson, postJson } from '../base/http.ts';
+import { getJson, postJson, withRetry } from '../base/http.ts';
 import { EXT } from './client.ts';
 import { useRefreshInterval } from './server.ts';
 
@@ -57,7 +57,7 @@ export function usePagePreview(schedule: string): UseQueryResult<PagePreview> {
 }
 
 export async function escalate(request: EscalateRequest): Promise<void> {
-  await postJson(`${EXT}/escalations`, request);
+  await withRetry(() => postJson(`${EXT}/escalations`, request));
 }
 
 export function pageTeam(schedule: string, request: PageRequest): Promise<PageResponse> {
@@ -68,5 +68,5 @@ export async function resolveAlert(
   fingerprint: string,
   request: ResolveAlertRequest,
 ): Promise<void> {
-  await postJson(`${EXT}/alerts/${fingerprint}/resolve`, request);
+  await withRetry(() => postJson(`${EXT}/alerts/${fingerprint}/resolve`, request));
 }

@@ -32,6 +32,7 @@ export function acknowledgementView(
     ...(untilMs === undefined ? {} : { until: toTimestamp(untilMs) }),
     ...(endedAtMs === undefined ? {} : { withdrawnAt: toTimestamp(endedAtMs) }),
     alerts: alerts.length,
+    ...(acknowledgement.titles && { titles: acknowledgement.titles }),
     ...(acknowledgement.inclusions && { included: countIncluded(acknowledgement) }),
     ...(includesNew.length > 0 && { includesNew }),
     firing: firing.length,

@@ -1,6 +1,7 @@
 import { Body, Delete, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
-import type { Alert } from '../../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../../alerts/alert.ts';
+import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
 import { Clock } from '../../../base/clock.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
 import {
@@ -9,6 +10,7 @@ import {
 } from '../../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { requiredLabels } from '../../../on-call/acknowledgements/inclusion.ts';
+import { requestIdOf } from '../../../on-call/acknowledgements/repeated-request.ts';
 import { IncidentAcknowledgements } from '../../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { coveredByRequest } from '../../../contract/answer-scope.ts';
 import { candidateReader } from '../../../explain/answer-candidates.ts';
@@ -55,6 +57,7 @@ export class AcknowledgementsController {
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
+    private readonly completeness: StateCompleteness,
     private readonly clock: Clock,
   ) {}
 
@@ -95,12 +98,22 @@ export class AcknowledgementsController {
     @CurrentCaller() caller: Caller,
   ): Promise<AcknowledgementView> {
     const by = caller.requiredAuthor(body.by);
+    const requestId = body.key === undefined ? undefined : requestIdOf([by, body]);
+    const known = requestId === undefined ? undefined : this.acknowledgements.get(requestId);
+    if (known !== undefined) return this.#view(known);
     const { comment = '', via = 'api', forMs = this.config.current.acknowledgeForMs } = body;
     const startedByMs = body.startedBy === undefined ? Infinity : Date.parse(body.startedBy);
     const { selected, allMuted } = this.#selectAlerts(body, caller);
     const alerts = selected.filter((each) => wasShown(each, startedByMs));
     if (alerts.length === 0 && selected.length > 0)
-      throw ApiError.withCode(409, 'these alerts have fired again; reload and acknowledge them');
+      throw ApiError.withCode(
+        409,
+        'these alerts have fired again; reload and acknowledge them',
+      ).withReason({ type: 'firedAgain' });
+    if (this.#haveEnded(alerts, body.alerts))
+      throw ApiError.withCode(409, 'none of these alerts is firing').withReason({
+        type: 'notFiring',
+      });
     const inclusionsOf =
       body.includeNew === true
         ? this.incidents.planner({
@@ -114,6 +127,7 @@ export class AcknowledgementsController {
       comment,
       forMs,
       inclusionsOf,
+      requestId,
     });
     await this.audit.record(caller, {
       action: 'alerts acknowledged',
@@ -144,7 +158,9 @@ export class AcknowledgementsController {
     const comment = body.comment?.trim() ?? '';
     if (!takeOver && forMs === undefined && comment === '')
       throw invalid('body', 'expected "takeOver", "forMs" or "comment"');
-    const update = { by: caller.requiredAuthor(body.by), via, comment, takeOver, forMs };
+    const by = caller.requiredAuthor(body.by);
+    const requestId = body.key === undefined ? undefined : requestIdOf([by, body]);
+    const update = { by, via, comment, takeOver, forMs, requestId };
     this.#authorize(id, caller, { isExtension: forMs !== undefined });
     const result = await this.service.update(id, update);
     await this.audit.recordAcknowledgementUpdate(caller, update, result);
@@ -199,6 +215,12 @@ export class AcknowledgementsController {
     if (acknowledgement === undefined || (!isExtension && firing.length > 0)) return;
     for (const each of openInclusions(acknowledgement, this.clock.now()))
       caller.checkFutureAlerts(requiredLabels(each));
+  }
+
+  /** An alert that this replica lacks may be firing on a peer. */
+  #haveEnded(found: readonly Alert[], requested: readonly string[] | undefined): boolean {
+    const isComplete = this.completeness.isInformed || found.length === requested?.length;
+    return isComplete && found.every((alert) => isResolvedAt(alert, this.clock.now()));
   }
 
   /** Shows the current version, which may have included alerts since `saved`. */

@@ -8,11 +8,15 @@ import {
   groupAlertsResponseSchema,
 } from '../../../contract/alerts.ts';
 import { type GroupDetail, groupDetailSchema } from '../../../contract/groups.ts';
+import { Pairs } from '../../../labels/pairs.ts';
+import type { Caller } from '../../access/caller.ts';
+import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { type ETagReply, NOT_MODIFIED, withETag } from '../common/etag.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { countParam, singleParam } from '../common/query-params.ts';
 import { HISTORY_UNAVAILABLE } from '../history/history-errors.ts';
+import { isOwnPage } from '../sources/own-page.ts';
 import { alertListQuery } from './alert-list-query.ts';
 import { AlertsService } from './alerts.service.ts';
 
@@ -86,11 +90,14 @@ export class AlertsController {
     response: alertDetailSchema,
     errors: { 404: 'The alert is not firing or, with `past`, is unknown.', ...HISTORY_UNAVAILABLE },
   })
-  get(
+  async get(
     @Param('fingerprint') fingerprint: string,
     @Query({ schema: alertQuery }) { past }: z.infer<typeof alertQuery>,
+    @CurrentCaller() caller: Caller,
   ): Promise<AlertDetail> {
-    return this.alerts.alert(fingerprint, past === 'true');
+    const detail = await this.alerts.alert(fingerprint, past === 'true');
+    const isOwn = isOwnPage({ annotations: Pairs.of(detail.annotations) }, caller);
+    return isOwn ? { ...detail, isOwnPage: true } : detail;
   }
 
   @Get('groups/:id')

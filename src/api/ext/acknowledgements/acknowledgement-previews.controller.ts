@@ -1,0 +1,53 @@
+import { Body, HttpCode, Post } from '@nestjs/common';
+import { ActiveConfig } from '../../../config/active-config.ts';
+import {
+  type AcknowledgementPreview,
+  acknowledgementPreviewRequest,
+  type AcknowledgementPreviewRequest,
+  acknowledgementPreviewSchema,
+} from '../../../contract/acknowledgements.ts';
+import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
+import { MESSAGE_BODY } from '../../http/body-limits.ts';
+import { Endpoint } from '../../http/endpoint.ts';
+import { ExtController } from '../common/ext-controller.ts';
+
+@ExtController('acknowledgements')
+export class AcknowledgementPreviewsController {
+  constructor(
+    private readonly service: AcknowledgementsService,
+    private readonly acknowledgements: Acknowledgements,
+    private readonly config: ActiveConfig,
+  ) {}
+
+  @Post('preview')
+  @HttpCode(200)
+  @Endpoint({
+    summary: 'Preview an acknowledgement or its removal',
+    role: 'viewer',
+    bodyLimits: MESSAGE_BODY,
+    response: acknowledgementPreviewSchema,
+  })
+  preview(
+    @Body({ schema: acknowledgementPreviewRequest })
+    { alerts, remove }: AcknowledgementPreviewRequest,
+  ): AcknowledgementPreview {
+    const covered = this.service.coveredAlerts();
+    const fingerprintsOf = (id = ''): readonly string[] =>
+      covered.get(id)?.map(({ labels }) => labels.fingerprint) ?? [];
+    const selected = new Set(alerts ?? fingerprintsOf(remove));
+    const affected = [...covered.keys()]
+      // An acknowledgement that includes new alerts is active even without firing ones.
+      .filter(
+        (id) => (id === remove && !alerts) || fingerprintsOf(id).some((each) => selected.has(each)),
+      )
+      .flatMap((id) => this.acknowledgements.get(id) ?? []);
+    const owners = affected.filter(({ id }) => id !== remove).map(({ by }) => by);
+    const owner = affected.find(({ id }) => id === remove)?.by;
+    return {
+      forMs: this.config.current.acknowledgeForMs,
+      owners: [...new Set(owners)].sort(),
+      ...(owner !== undefined && { owner }),
+    };
+  }
+}
