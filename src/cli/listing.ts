@@ -1,7 +1,7 @@
 import { type ApiClient, expectObject } from './api-client.ts';
 import { type Flags, type FlagValues, UsageError } from './command.ts';
 import { FORMAT_FLAG } from './common-flags.ts';
-import { csvHeader, type CsvRow, csvRow } from './csv.ts';
+import { csvHeader, type CsvRow, csvRow } from '../base/encoding/csv.ts';
 import type { CliIo } from './io.ts';
 import { jsonLine } from './text.ts';
 import { parseTimeRange } from './times.ts';

@@ -3,7 +3,7 @@ import type { ReviewPerson, ReviewResponse, ReviewRow } from '../../contract/rev
 import { formatPromDuration } from '../../base/duration.ts';
 import { formatTable } from '../amtool/table.ts';
 import { type ApiClient, expectObject } from '../api-client.ts';
-import { csvRow, csvHeader } from '../csv.ts';
+import { csvRow, csvHeader } from '../../base/encoding/csv.ts';
 import type { CliIo } from '../io.ts';
 import type { ListRequest } from '../listing.ts';
 import { jsonLine } from '../text.ts';

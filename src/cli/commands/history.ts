@@ -12,7 +12,7 @@ import { integrationName } from '../../contract/recipient-names.ts';
 import { expandMatcherArgs } from '../matcher-args.ts';
 import { type ApiClient, CLIENT_FLAGS, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
-import { type CsvRow, csvTime } from '../csv.ts';
+import { type CsvRow, csvTime } from '../../base/encoding/csv.ts';
 import type { CliIo } from '../io.ts';
 import { LISTING_FLAGS, type ListResource, parseListRequest, printList } from '../listing.ts';
 import { didYouMean } from '../suggestion.ts';

@@ -1,7 +1,7 @@
-import { neutralizeBidi } from '../base/encoding/bidi.ts';
+import { neutralizeBidi } from './bidi.ts';
 
 /** Prefixes that start a spreadsheet formula, including their full-width forms. */
-const FORMULA = /^[=+\-@＝＋－＠]/;
+const FORMULA = /^[=+\-@\uff1d\uff0b\uff0d\uff20]/;
 /** Spreadsheets limit a cell to 32,767 characters. */
 const MAX_CELL_LENGTH = 32_000;
 /** Without it, Excel decodes the file in the system code page instead of UTF-8. */
