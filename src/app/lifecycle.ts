@@ -16,6 +16,7 @@ import { ConfigReloader } from '../config/reloader.ts';
 import { EventRecording } from '../history/event-recorder/event-recording.ts';
 import { History } from '../history/history.ts';
 import { Router } from '../generation/router.ts';
+import { PageCounter } from '../on-call/messages/page-counter.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
@@ -109,6 +110,7 @@ export async function stopApplication(
     waitFor('HTTP requests and the handover of alerts', closeListeners()),
   ]);
   app.get(ExpectedAlerts).saveHeartbeats();
+  app.get(PageCounter).save();
   const leaveTimeoutMs = Math.min(LEAVE_TIMEOUT_MS, leftOf(LEAVE_DEADLINE_MS));
   // Only now is the last notification recorded, which the peers must receive.
   await Promise.all([

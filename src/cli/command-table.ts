@@ -28,6 +28,7 @@ export const COMMANDS: CommandTable = {
   'on-call swap': async () => (await import('./commands/on-call.ts')).onCallSwap,
   'on-call absence': async () => (await import('./commands/on-call.ts')).onCallAbsence,
   'on-call cancel': async () => (await import('./commands/on-call.ts')).onCallCancel,
+  'on-call report': async () => (await import('./commands/on-call-report.ts')).onCallReport,
   'on-call join': async () => (await import('../tools/membership/commands.ts')).onCallJoin,
   'on-call leave': async () => (await import('../tools/membership/commands.ts')).onCallLeave,
   history: async () => (await import('./commands/history.ts')).history,

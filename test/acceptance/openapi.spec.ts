@@ -163,6 +163,7 @@ it('documents the responses of every operation', async () => {
   await call('GET /schedules/{name}/feeds', 200, { target: '/schedules/db/feeds' });
   await call('GET /schedules/{name}/pages/preview', 200, { target: '/schedules/db/pages/preview' });
   await call('GET /schedules', 200);
+  await call('GET /on-call-report', 200);
   await call('GET /schedules/{name}/shifts', 200, { target: '/schedules/db/shifts' });
   await call('DELETE /schedules/{name}/overrides/{id}', 204, override);
   for (const [path, { get }] of Object.entries(document.paths))

@@ -83,7 +83,7 @@ it('offers an absence only for people whose schedules are all in scope', async (
   await page.close();
 });
 
-it('lists past shifts, and marks the time whose overrides are not stored as unknown', async () => {
+it('lists past shifts, and marks the time without a record as computed or unknown', async () => {
   const { page } = await browser.open(world.at('#/on-call?view=past'));
   const names = page
     .getByRole('region', { name: 'db', exact: true })
@@ -95,6 +95,13 @@ it('lists past shifts, and marks the time whose overrides are not stored as unkn
     'alice',
     'carol',
   ]);
+  await page.getByText('Partly computed').first().waitFor();
+
+  await page.getByRole('link', { name: 'Report' }).click();
+  await page.getByText('Earlier time is not counted').waitFor();
+  await page.getByRole('row', { name: /^alice db/ }).waitFor();
+  const csvUrl = await page.getByRole('link', { name: 'Download CSV' }).getAttribute('href');
+  expect(await (await page.request.get(csvUrl ?? '')).text()).toMatch(/,pages\r\n"alice","db",\d/);
   await page.close();
 });
 

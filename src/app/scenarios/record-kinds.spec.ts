@@ -168,6 +168,15 @@ const SAMPLES: Readonly<Record<string, object>> = {
   } satisfies Override,
   'session-key': { id: '5f0d4c55', secret: '9d0e3f6a', expiresAtMs: END_MS },
   'session-revocation': { id: '5f0d4c55.9d0e3f6a', expiresAtMs: END_MS },
+  'shift-quarter': {
+    schedule: '运维',
+    startsAtMs: 0,
+    expiresAtMs: END_MS,
+    version: 0,
+    changes: '',
+    pages: '',
+  },
+  'shift-uptime': { startsAtMs: NOW_MS, endsAtMs: NOW_MS, expiresAtMs: END_MS },
   'override-retention': { atMs: NOW_MS, expiresAtMs: END_MS },
   'source-alert': {
     summary: {

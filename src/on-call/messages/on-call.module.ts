@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
 import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { GenerationModule } from '../../generation/generation.module.ts';
 import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
@@ -6,11 +7,19 @@ import { SchedulesModule } from '../schedules/schedules.module.ts';
 import { AcknowledgementEnds } from './acknowledgement-ends.ts';
 import { Handovers } from './handovers.ts';
 import { OnCallMetrics } from './on-call.metrics.ts';
+import { PageCounter } from './page-counter.ts';
+import { ShiftRecorder } from './shift-recorder.ts';
 
-/** Pages at once when a shift begins or an acknowledgement ends. */
+/** Pages at once when a shift begins or an acknowledgement ends, and records shifts and pages. */
 @Module({
-  imports: [AcknowledgementsModule, RecordsModule, GenerationModule, SchedulesModule],
-  providers: [Handovers, AcknowledgementEnds, OnCallMetrics],
-  exports: [Handovers, AcknowledgementEnds],
+  imports: [
+    AcknowledgementsModule,
+    CompletenessModule,
+    RecordsModule,
+    GenerationModule,
+    SchedulesModule,
+  ],
+  providers: [Handovers, AcknowledgementEnds, OnCallMetrics, PageCounter, ShiftRecorder],
+  exports: [Handovers, AcknowledgementEnds, PageCounter, ShiftRecorder],
 })
 export class OnCallModule {}

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Caller } from '../../api/access/caller.ts';
 import type { Audit } from '../../api/audit/audit.ts';
 import type { FeedLinks } from '../../api/ext/schedules/feed-links.ts';
+import { PastDuties } from '../../api/ext/schedules/past-duties.ts';
 import { ScheduleChangesService } from '../../api/ext/schedules/schedule-changes.service.ts';
 import { SchedulesService } from '../../api/ext/schedules/schedules.service.ts';
 import { Engine } from '../../app/testing/engine.ts';
@@ -13,7 +14,9 @@ import { TimeSlices } from '../../base/time-slices.ts';
 import type { OverridePreview } from '../../contract/schedules.ts';
 import { ActiveRoster } from '../../generation/active-roster.ts';
 import { ShiftNotices } from '../messages/notices/shift-notices.ts';
+import { ShiftRecorder } from '../messages/shift-recorder.ts';
 import { Overrides } from '../schedules/overrides.ts';
+import { ShiftLog } from '../schedules/record/shift-log.ts';
 
 const PEOPLE = ['alice', 'bob', 'carol', 'dave'];
 const SCHEDULES = ['ops', 'db'];
@@ -59,11 +62,20 @@ async function start(flags: readonly string[] = []) {
 function servicesOf({ app, clock }: Engine) {
   const [roster, overrides] = [app.get(ActiveRoster), app.get(Overrides)];
   const [notices, slices] = [app.get(ShiftNotices), app.get(TimeSlices)];
+  const past = new PastDuties(app.get(ShiftLog), app.get(ShiftRecorder), clock);
   const audit = stub<Audit>({ record: () => Promise.resolve() });
   return {
     overrides,
     changes: new ScheduleChangesService(roster, overrides, audit, slices),
-    schedules: new SchedulesService(roster, overrides, stub<FeedLinks>({}), notices, clock, slices),
+    schedules: new SchedulesService(
+      roster,
+      overrides,
+      stub<FeedLinks>({}),
+      notices,
+      clock,
+      slices,
+      past,
+    ),
   };
 }
 
@@ -189,8 +201,8 @@ describe('an override', () => {
     await expect(remove('unknown')).rejects.toMatchObject({ status: 404 });
   });
 
-  it('is kept as long as the history, after which its period is unknown', async () => {
-    let { engine } = await start(['--history.retention=156h']);
+  it('is kept in the record of shifts, after which its period is unknown', async () => {
+    let { engine } = await start(['--on-call.retention=156h']);
     const atMs = engine.clock.now();
     await engine.override('ops', 'carol', HOUR_MS);
     const report = async (downtimeMs: number): Promise<unknown> => {

@@ -11,11 +11,12 @@ import { ConflictList } from './conflict-list.tsx';
 import { MyShifts } from './my-shifts.tsx';
 import { OrphanedOverrides } from './override-list.tsx';
 import { HuesContext } from './person.tsx';
+import { Report } from './report.tsx';
 import { ScheduleCard } from './schedule-card.tsx';
 import { useOwnName } from './use-own-name.ts';
 import './on-call.css';
 
-const VIEWS = ['calendar', 'list', 'past', 'mine'] as const;
+const VIEWS = ['calendar', 'list', 'past', 'mine', 'report'] as const;
 /** Each expanded schedule polls its shifts. */
 const MAX_EXPANDED = 4;
 
@@ -53,7 +54,9 @@ export function OnCallPage({ route }: { readonly route: HashRoute }): ReactEleme
         {schedules.length === 0 && <Empty icon="user" title={t('onCall.none')} />}
         {conflicts && <ConflictList conflicts={conflicts} schedules={schedules} />}
         {orphanedOverrides && <OrphanedOverrides of={orphanedOverrides} />}
-        {view === 'mine' ? (
+        {view === 'report' ? (
+          <Report />
+        ) : view === 'mine' ? (
           <MyShifts schedules={schedules} />
         ) : (
           schedules.map((schedule, index) => (

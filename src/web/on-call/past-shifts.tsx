@@ -28,6 +28,7 @@ export function PastShifts({ schedule }: { readonly schedule: string }): ReactEl
               {' – '}
               {position === 0 ? t('when.now') : <DayAndTime at={shift.endsAt} />}
             </div>
+            {shift.computed && <div className="soft">{t(`onCall.computed.${shift.computed}`)}</div>}
           </li>
         ))}
       </ul>

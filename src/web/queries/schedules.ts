@@ -1,4 +1,5 @@
 import { skipToken, type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { OnCallReport } from '../../contract/on-call-report.ts';
 import type {
   AbsenceRequest,
   FeedsResponse,
@@ -8,7 +9,15 @@ import type {
   ShiftsResponse,
   SwapRequest,
 } from '../../contract/schedules.ts';
-import { getJson, postJson, putJson, sendDelete } from '../base/http.ts';
+import {
+  absoluteUrl,
+  getJson,
+  postJson,
+  putJson,
+  type Query,
+  queryString,
+  sendDelete,
+} from '../base/http.ts';
 import { serverNow } from '../base/now.ts';
 import { EXT } from './client.ts';
 import { useRefreshInterval } from './server.ts';
@@ -51,6 +60,18 @@ export function usePastShifts(schedule: string): UseQueryResult<ShiftsResponse> 
       return getJson<ShiftsResponse>(`${pathOf(schedule)}/shifts`, { from, to }, signal);
     },
   });
+}
+
+export function useOnCallReport(query: Query): UseQueryResult<OnCallReport> {
+  return useQuery({
+    queryKey: ['on-call-report', query],
+    gcTime: 0,
+    queryFn: ({ signal }) => getJson<OnCallReport>(`${EXT}/on-call-report`, query, signal),
+  });
+}
+
+export function reportCsvUrl(query: Query): string {
+  return absoluteUrl(`${EXT}/on-call-report?${queryString({ ...query, format: 'csv' })}`);
 }
 
 export function useFeeds(schedule: string): UseQueryResult<FeedsResponse> {

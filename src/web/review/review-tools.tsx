@@ -76,7 +76,7 @@ interface TextOptionProps {
 }
 
 /** Commits on Enter or blur, because each change scans the history. */
-function TextOption({ label, value, size, onCommit }: TextOptionProps): ReactElement {
+export function TextOption({ label, value, size, onCommit }: TextOptionProps): ReactElement {
   const commit = ({ value: typed }: HTMLInputElement): void => {
     if (typed.trim() !== value) onCommit(typed.trim());
   };

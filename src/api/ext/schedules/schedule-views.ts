@@ -20,20 +20,45 @@ import type {
   ShiftView,
 } from '../../../contract/schedules.ts';
 
-const UNTIL_HORIZON_MS = 35 * DAY_MS;
+export const UNTIL_HORIZON_MS = 35 * DAY_MS;
 
 type ScheduleState = Omit<ScheduleView, 'overrides' | 'canOverride'>;
 
-/** The state of a schedule at `atMs`, with its on-call member. */
+/** The fields of `Coverage` that the record has too. */
+export interface DutyPeriod extends Period, Pick<Coverage, 'member' | 'unreachable' | 'next'> {
+  readonly override: Pick<Override, 'id' | 'replaces'> | undefined;
+  readonly isUnknown?: boolean;
+  readonly isComputed?: boolean;
+}
+
+/** `past` is the recorded start of the period. The rest is computed. */
+function* dutyPeriods(
+  roster: Roster,
+  schedule: Schedule,
+  period: Period,
+  past: readonly DutyPeriod[],
+): Generator<DutyPeriod> {
+  yield* past;
+  yield* roster.coverage(schedule, {
+    ...period,
+    startsAtMs: past.at(-1)?.endsAtMs ?? period.startsAtMs,
+  });
+}
+
+/** The state of a schedule at `atMs`, with its on-call member. `past` starts at that time. */
 export function* scheduleState(
   roster: Roster,
   schedule: Schedule,
   atMs: number,
+  past: readonly DutyPeriod[] = [],
 ): Steps<ScheduleState> {
+  const { name, location } = schedule.config;
+  if (past[0]?.isUnknown === true)
+    return { name, location, members: schedule.membersAt(atMs), receivers: [], unknown: true };
   const period = { startsAtMs: atMs, endsAtMs: atMs + UNTIL_HORIZON_MS };
-  let current: Coverage | undefined;
-  let following: Coverage | undefined;
-  for (const segment of roster.coverage(schedule, period)) {
+  let current: DutyPeriod | undefined;
+  let following: DutyPeriod | undefined;
+  for (const segment of dutyPeriods(roster, schedule, period, past)) {
     current ??= segment;
     if (segment.member !== current.member) {
       following = segment;
@@ -41,17 +66,21 @@ export function* scheduleState(
     }
     yield;
   }
+  const [computed] = roster.coverage(schedule, period);
+  // Receivers are not recorded, so they are omitted if today's configuration contradicts the record.
+  const isContradicted = computed?.member !== current?.member || computed?.next !== current?.next;
   const receivers = [...roster.receivers]
-    .filter(([, onCall]) => onCall.schedule === schedule)
-    .map(([name, onCall]) => receiverView(name, onCall, current));
+    .filter(([, onCall]) => onCall.schedule === schedule && !isContradicted)
+    .map(([receiver, onCall]) => receiverView(receiver, onCall, computed));
   const members = schedule.membersAt(atMs);
-  const namedPeople = schedule.replaceableAt(atMs).filter((name) => !members.includes(name));
+  const namedPeople = schedule.replaceableAt(atMs).filter((each) => !members.includes(each));
   return {
-    name: schedule.config.name,
-    location: schedule.config.location,
+    name,
+    location,
     members,
     ...(namedPeople.length > 0 && { namedPeople }),
     ...(current && memberFields(current)),
+    ...(current?.isComputed === true && { computed: true }),
     ...(following && { until: toTimestamp(following.startsAtMs) }),
     ...(following?.member !== undefined && { successor: following.member }),
     ...(current?.next !== undefined && { next: current.next }),
@@ -59,12 +88,6 @@ export function* scheduleState(
     receivers,
     ...(schedule.config.hasCalendarFeeds && { hasFeeds: true }),
   };
-}
-
-/** The state at a time whose overrides have expired. */
-export function unknownState(schedule: Schedule, atMs: number): ScheduleState {
-  const { name, location } = schedule.config;
-  return { name, location, members: schedule.membersAt(atMs), receivers: [], unknown: true };
 }
 
 function receiverView(
@@ -81,16 +104,17 @@ function receiverView(
   };
 }
 
-/** The shifts that overlap `period`. The last one is cut at `limitMs`. */
+/** The shifts that overlap `period`. The last one is cut at `limitMs`. `past` starts with the period. */
 export function* shiftViews(
   roster: Roster,
   schedule: Schedule,
   period: Period,
   limitMs: number,
+  past: readonly DutyPeriod[] = [],
 ): Steps<readonly ShiftView[]> {
-  const shifts: [Coverage, ...Coverage[]][] = [];
+  const shifts: [DutyPeriod, ...DutyPeriod[]][] = [];
   // The extra millisecond shows whether the limit is a handover.
-  for (const segment of roster.coverage(schedule, { ...period, endsAtMs: limitMs + 1 })) {
+  for (const segment of dutyPeriods(roster, schedule, { ...period, endsAtMs: limitMs + 1 }, past)) {
     const shift = shifts.at(-1);
     if (shift !== undefined && shiftKey(shift[0]) === shiftKey(segment)) shift.push(segment);
     else if (segment.startsAtMs < period.endsAtMs) shifts.push([segment]);
@@ -100,14 +124,17 @@ export function* shiftViews(
   return shifts.map((segments) => shiftView(segments, limitMs));
 }
 
-function shiftKey({ override, member, unreachable }: Coverage): unknown {
-  return override ?? member ?? unreachable;
+function shiftKey({ override, member, unreachable, isUnknown = false }: DutyPeriod): string {
+  return JSON.stringify([override?.id, member, unreachable, isUnknown]);
 }
 
-function shiftView(segments: readonly [Coverage, ...Coverage[]], limitMs: number): ShiftView {
+function shiftView(segments: readonly [DutyPeriod, ...DutyPeriod[]], limitMs: number): ShiftView {
   const [first] = segments;
   const { endsAtMs } = segments.at(-1) ?? first;
+  const period = periodView({ ...first, endsAtMs: Math.min(endsAtMs, limitMs) });
+  if (first.isUnknown === true) return { ...period, unknown: true };
   const replaces = first.override?.replaces;
+  const computed = segments.filter(({ isComputed }) => isComputed);
   const backups = [...joinSegments(segments, ({ next }) => next)]
     .filter(({ startsAtMs }) => startsAtMs < limitMs)
     .map(({ startsAtMs, next }) => ({
@@ -115,8 +142,9 @@ function shiftView(segments: readonly [Coverage, ...Coverage[]], limitMs: number
       ...(next !== undefined && { member: next }),
     }));
   return {
-    ...periodView({ ...first, endsAtMs: Math.min(endsAtMs, limitMs) }),
+    ...period,
     ...memberFields(first),
+    ...(computed.length > 0 && { computed: computed.length < segments.length ? 'part' : 'all' }),
     ...(replaces !== undefined && { replaces }),
     ...(backups.some(({ member }) => member !== undefined) && { backups }),
     ...(endsAtMs > limitMs && { continues: true }),
@@ -192,7 +220,7 @@ function memberFields({
   member,
   unreachable,
   override,
-}: Coverage): Pick<ShiftView, 'member' | 'unreachable' | 'override'> {
+}: DutyPeriod): Pick<ShiftView, 'member' | 'unreachable' | 'override'> {
   return {
     ...(member !== undefined && { member }),
     ...(unreachable !== undefined && { unreachable }),

@@ -63,8 +63,7 @@ export class SchedulesController {
   @Endpoint({
     summary: 'List the shifts of a schedule',
     role: 'viewer',
-    description:
-      'Past shifts are computed from the current configuration and the overrides, which are kept for `--history.retention`.',
+    description: 'Past shifts are recorded, and kept for `--on-call.retention`.',
     response: shiftsResponseSchema,
     errors: { 404: NO_SCHEDULE },
   })

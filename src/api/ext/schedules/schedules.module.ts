@@ -1,18 +1,21 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
 import { NoticesModule } from '../../../on-call/messages/notices/notices.module.ts';
+import { OnCallModule } from '../../../on-call/messages/on-call.module.ts';
 import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { AbsencesController } from './absences.controller.ts';
 import { CalendarController } from './calendar.controller.ts';
 import { FeedLinks } from './feed-links.ts';
+import { PastDuties } from './past-duties.ts';
+import { ReportController } from './report.controller.ts';
 import { ScheduleChangesService } from './schedule-changes.service.ts';
 import { SchedulesController } from './schedules.controller.ts';
 import { SchedulesService } from './schedules.service.ts';
 
 @Module({
-  imports: [AuditModule, ConfigModule, NoticesModule, GenerationModule],
-  controllers: [AbsencesController, CalendarController, SchedulesController],
-  providers: [FeedLinks, ScheduleChangesService, SchedulesService],
+  imports: [AuditModule, ConfigModule, NoticesModule, OnCallModule, GenerationModule],
+  controllers: [AbsencesController, CalendarController, ReportController, SchedulesController],
+  providers: [FeedLinks, PastDuties, ScheduleChangesService, SchedulesService],
 })
 export class SchedulesApiModule {}

@@ -29,13 +29,13 @@ import { ApiError } from '../../http/api-error.ts';
 import { invalid } from '../common/errors.ts';
 import { scheduleChecks, withChecks } from './check-views.ts';
 import { FeedLinks } from './feed-links.ts';
+import { PastDuties } from './past-duties.ts';
 import {
   conflictsField,
   overrideView,
-  periodView,
   scheduleState,
   shiftViews,
-  unknownState,
+  UNTIL_HORIZON_MS,
 } from './schedule-views.ts';
 
 const DEFAULT_PERIOD_MS = 28 * DAY_MS;
@@ -55,22 +55,25 @@ export class SchedulesService {
     private readonly notices: ShiftNotices,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
+    private readonly past: PastDuties,
   ) {}
 
-  async list(caller: Caller, atMs = this.clock.now()): Promise<SchedulesResponse> {
+  async list(caller: Caller, requestedMs?: number): Promise<SchedulesResponse> {
+    const atMs = requestedMs ?? this.clock.now();
+    const period = { startsAtMs: atMs, endsAtMs: atMs + UNTIL_HORIZON_MS };
     const roster = this.roster.current;
     const views: ScheduleView[] = [];
-    for (const [name, schedule] of roster.schedules)
+    for (const [name, schedule] of roster.schedules) {
+      const past = requestedMs === undefined ? [] : await this.past.of(name, period);
       views.push({
-        ...(atMs < this.overrides.knownSinceMs
-          ? unknownState(schedule, atMs)
-          : await this.slices.run(scheduleState(roster, schedule, atMs))),
+        ...(await this.slices.run(scheduleState(roster, schedule, atMs, past))),
         overrides: this.#overrideViews(name),
         ...scheduleChecks(this.notices.checks(schedule)),
         ...(schedule.config.pageLabels && { pageLabels: pageLabels(schedule.config.pageLabels) }),
         ...(schedule.config.anyResponderCanPage === true && { anyResponderCanPage: true }),
         canOverride: caller.mayOverride(schedule.config.matchers),
       });
+    }
     const names = new Set(this.overrides.pending().map(({ schedule }) => schedule));
     const orphanedOverrides = [...names]
       .filter((name) => !roster.schedules.has(name))
@@ -83,33 +86,30 @@ export class SchedulesService {
     };
   }
 
-  async shifts(
-    name: string,
-    startsAtMs = this.clock.now(),
-    toMs?: number,
-  ): Promise<ShiftsResponse> {
+  async shifts(name: string, fromMs?: number, toMs?: number): Promise<ShiftsResponse> {
     const roster = this.roster.current;
     const schedule = scheduleNamed(roster, name);
+    const startsAtMs = fromMs ?? this.clock.now();
     const endsAtMs = toMs ?? startsAtMs + DEFAULT_PERIOD_MS;
     const maxEndMs = startsAtMs + MAX_PERIOD_DAYS * DAY_MS;
     if (endsAtMs <= startsAtMs || endsAtMs > maxEndMs)
       throw invalid('to', `expected a time after from, by at most ${MAX_PERIOD_DAYS} days`);
-    const knownSinceMs = Math.min(endsAtMs, Math.max(startsAtMs, this.overrides.knownSinceMs));
-    const known = { startsAtMs: knownSinceMs, endsAtMs };
-    const views = await this.slices.run(shiftViews(roster, schedule, known, toMs ?? maxEndMs));
-    const unknown = {
-      ...periodView({ startsAtMs, endsAtMs: knownSinceMs }),
-      unknown: true,
-    } as const;
-    const shifts = [
-      ...(knownSinceMs > startsAtMs ? [unknown] : []),
-      ...withChecks(views, this.notices.checks(schedule)),
-    ];
-    const lastEnd = views.at(-1)?.endsAt;
+    const limitMs = toMs ?? maxEndMs;
+    const past =
+      fromMs === undefined ? [] : await this.past.of(name, { startsAtMs, endsAtMs: limitMs + 1 });
+    const views = await this.slices.run(
+      shiftViews(roster, schedule, { startsAtMs, endsAtMs }, limitMs, past),
+    );
+    const shifts = withChecks(views, this.notices.checks(schedule));
+    // The record has no conflicts, and today's configuration would misreport them.
+    const upcoming = {
+      startsAtMs: past.at(-1)?.endsAtMs ?? startsAtMs,
+      endsAtMs: Date.parse(views.at(-1)?.endsAt ?? ''),
+    };
     const { conflicts } = await this.slices.run(
       findConflicts(
         roster.escalations.filter((each) => involves(each, name)),
-        { ...known, ...(lastEnd !== undefined && { endsAtMs: Date.parse(lastEnd) }) },
+        upcoming,
         (each) => roster.overridesOf(each),
       ),
     );

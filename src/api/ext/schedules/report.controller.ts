@@ -1,0 +1,87 @@
+import { Get, Query, Res } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
+import * as z from 'zod/mini';
+import { DAY_MS } from '../../../base/duration.ts';
+import { TimeSlices } from '../../../base/time-slices.ts';
+import { type OnCallReport, onCallReportSchema } from '../../../contract/on-call-report.ts';
+import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../../contract/review-options.ts';
+import { dutyReport } from '../../../explain/on-call/duty-report.ts';
+import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ShiftRecorder } from '../../../on-call/messages/shift-recorder.ts';
+import { ShiftLog } from '../../../on-call/schedules/record/shift-log.ts';
+import { ApiError } from '../../http/api-error.ts';
+import { Endpoint } from '../../http/endpoint.ts';
+import { invalid } from '../common/errors.ts';
+import { ExtController } from '../common/ext-controller.ts';
+import { singleParam, timestampParam } from '../common/query-params.ts';
+import { reportCsv } from './report-csv.ts';
+import { scheduleNamed } from './schedules.service.ts';
+
+const DEFAULT_DAYS = 30;
+const CSV_HEADERS = {
+  'content-type': 'text/csv; charset=utf-8',
+  'content-disposition': 'attachment; filename="on-call-report.csv"',
+};
+
+const text = z.string().check(z.maxLength(1024));
+const reportQuery = z.object({
+  from: timestampParam(`Defaults to ${DEFAULT_DAYS} days before the end.`),
+  to: timestampParam('Exclusive. Defaults to now.'),
+  schedule: singleParam(z.optional(text), 'Report only this schedule.'),
+  workingHours: singleParam(
+    z._default(text, DEFAULT_WORKING_HOURS),
+    'A range of weekdays and a range of times.',
+  ),
+  format: singleParam(z._default(z.enum(['json', 'csv']), 'json'), 'CSV has the rows, in hours.'),
+});
+type ReportParams = z.infer<typeof reportQuery>;
+
+@ExtController('on-call-report')
+export class ReportController {
+  constructor(
+    private readonly log: ShiftLog,
+    private readonly recorder: ShiftRecorder,
+    private readonly roster: ActiveRoster,
+    private readonly slices: TimeSlices,
+  ) {}
+
+  @Get()
+  @Endpoint({
+    summary: "Report each person's hours on call, and their pages",
+    role: 'viewer',
+    response: onCallReportSchema,
+    errors: {
+      404: 'No schedule has this name, or had it in the period.',
+      503: 'The replica has not loaded the shared state yet.',
+    },
+  })
+  async get(
+    @Query({ schema: reportQuery }) query: ReportParams,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OnCallReport | Buffer> {
+    const report = await this.report(query);
+    if (query.format === 'json') return report;
+    void reply.headers(CSV_HEADERS);
+    return Buffer.from(reportCsv(report));
+  }
+
+  async report({
+    from,
+    to = Infinity,
+    schedule,
+    ...query
+  }: Omit<ReportParams, 'format'>): Promise<OnCallReport> {
+    const workingHours = parseWorkingHours(query.workingHours);
+    if (workingHours === undefined)
+      throw invalid('workingHours', `expected days and times such as "${DEFAULT_WORKING_HOURS}"`);
+    if (!this.recorder.hasSharedState)
+      throw ApiError.withCode(503, 'the shift record has not been loaded yet; try again');
+    const endsAtMs = Math.min(to, await this.recorder.update());
+    const period = { startsAtMs: from ?? endsAtMs - DEFAULT_DAYS * DAY_MS, endsAtMs };
+    if (period.startsAtMs >= endsAtMs)
+      throw invalid('from', 'expected a time in the past and before "to"');
+    if (schedule !== undefined && !this.log.schedules(period).has(schedule))
+      scheduleNamed(this.roster.current, schedule);
+    return this.slices.run(dutyReport(this.log, { ...period, workingHours, schedule }));
+  }
+}
