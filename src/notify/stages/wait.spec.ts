@@ -403,6 +403,18 @@ describe('in a cluster', () => {
     expect(integrations).toMatchObject([{ kind: 'skipped', reason: 'first notification' }]);
   });
 
+  it('ends the peer wait at a handover, even if an incident is open', async () => {
+    const handedOver = new AbortController();
+    const subject = lab.pipeline([integration([SENT, SENT])], {}, lab.position(15));
+    await lab.handle(subject, lab.flush(lab.firing('1')), 20 * SECOND);
+    const flush = lab.flush(lab.firing('1'), lab.firing('2'));
+    const handled = lab.handle(subject, { ...flush, handedOver: handedOver.signal }, 20 * SECOND);
+    handedOver.abort();
+    expect((await handled).integrations).toMatchObject([
+      { kind: 'skipped', reason: 'new alerts added' },
+    ]);
+  });
+
   it('ends the peer wait at shutdown, but finishes attempts in flight', async () => {
     const sending = integration([failing(true), SENT]);
     const subject = lab.pipeline([sending], {}, lab.position(0));

@@ -67,23 +67,20 @@ export class OnCallStage {
   async splitByMember(flush: Flush): Promise<FlushReport> {
     const { tracker, directory, clock } = this.#deps;
     const { receiver } = flush.route;
-    // `AbortSignal.any` would keep several kilobytes per flush alive until a full garbage collection.
-    const superseded = new AbortController();
-    if (flush.superseded?.aborted === true) superseded.abort();
-    flush.superseded?.addEventListener('abort', () => superseded.abort());
+    const handedOver = new AbortController();
     const abandoned = Promise.withResolvers<FlushReport>();
     let grace: Timer | undefined;
     const unsubscribe = tracker.onHandover(
       directory.steps.get(receiver)?.id ?? receiver,
       (member) => {
         if (member === flush.paging?.shift?.member) return;
-        superseded.abort();
+        handedOver.abort();
         const report = { nowMs: flush.nowMs, success: false, muted: [], integrations: [] };
         grace ??= clock.after(HANDOVER_GRACE_MS, () => abandoned.resolve(report));
       },
     );
     try {
-      const notified = this.#flushEachMember({ ...flush, superseded: superseded.signal });
+      const notified = this.#flushEachMember({ ...flush, handedOver: handedOver.signal });
       return await Promise.race([notified, abandoned.promise]);
     } finally {
       unsubscribe();
