@@ -210,6 +210,15 @@ describe('a reload', () => {
   });
 });
 
+it('creates notification logs only for the teams that have alerts, even after a scrape', async () => {
+  const engine = await Engine.start(companyFiles(2), FIRST_SHIFT);
+  engine.fire('A', { team: 't1' });
+  await engine.until('02:01:00');
+  await engine.settle(engine.registry.metrics());
+  const logs = ['t0', 't1'].map((team) => engine.log.allOf(`${team}/push/on-call:${team}`).length);
+  expect(logs).toEqual([0, 8]);
+});
+
 describe('GET /routes', () => {
   it('visits the members of schedules once for each configuration, and has current counts', async () => {
     const engine = await Engine.start(companyFiles(3), FIRST_SHIFT);
