@@ -11,7 +11,7 @@ import { personTimeline } from '../../contract/person-timeline.ts';
 import { alertHref } from '../alerts/alerts-url.ts';
 import { useUpdateText } from '../acknowledgements/update-text.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { useRoutes } from '../queries/server.ts';
+import { useConfiguration } from '../queries/configuration.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { ExpiryText } from '../ui/expiry.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
@@ -49,7 +49,7 @@ export function TimelineView({ of }: { readonly of: Timeline }): ReactElement {
   const t = useT();
   const [person, setPerson] = useState<string>();
   const named = [...of.events, ...(of.onCall ?? [])].flatMap((each) => each.person ?? []);
-  const { people: configured = [] } = useRoutes().data ?? {};
+  const { people: configured = [] } = useConfiguration().data ?? {};
   const shown = personTimeline(of, person);
   const { skipped = [], handovers = [], gaps, receivers, previousStartsAt, nextStartsAt } = shown;
   const events = [...handovers, ...shown.events, ...skipped].sort(
