@@ -20,6 +20,8 @@ import { Relay } from '../receivers/relay/relay.ts';
 import { AcknowledgementEnds } from '../on-call/messages/acknowledgement-ends.ts';
 import { AnnouncementsModule } from '../on-call/messages/announcements/announcements.module.ts';
 import { Announcer } from '../on-call/messages/announcements/announcer.ts';
+import { EventDispatcher } from '../on-call/messages/events/event-dispatcher.ts';
+import { EventsModule } from '../on-call/messages/events/events.module.ts';
 import { NoticeDispatcher } from '../on-call/messages/notices/notice-dispatcher.ts';
 import { NoticesModule } from '../on-call/messages/notices/notices.module.ts';
 import { Handovers } from '../on-call/messages/handovers.ts';
@@ -51,6 +53,7 @@ const RELOADABLE = [
   Router,
   Handovers,
   NoticeDispatcher,
+  EventDispatcher,
   AcknowledgementEnds,
   Sources,
   ExpectedAlerts,
@@ -65,6 +68,7 @@ const RELOADABLE = [
     AlertSharingModule,
     AnnouncementsModule,
     EventRecorderModule,
+    EventsModule,
     ExpectedAlertsModule,
     NoticesModule,
     PlannedSilencesModule,

@@ -10,6 +10,7 @@ import { checkLinkKey } from '../receivers/calls/check-link-key.ts';
 import { followUpWarnings } from '../receivers/check-follow-ups.ts';
 import { definedReceivers } from '../receivers/defined-receivers.ts';
 import { extendReceivers } from '../receivers/extend-receivers.ts';
+import { checkEventWebhooks } from '../on-call/messages/events/schema.ts';
 import { checkNotices, noticeWarnings } from '../on-call/messages/notices/check.ts';
 import {
   checkCalendarFeeds,
@@ -122,6 +123,7 @@ export function* extendConfig(
   if (issues.length === 0) checkOnCall(onCall, reportReference);
   if (issues.length === 0) checkSteps(onCall, reportReference);
   if (issues.length === 0) checkNotices(onCall, reportReference);
+  if (issues.length === 0) checkEventWebhooks(onCall, reportReference);
   if (issues.length > 0)
     throw new ConfigError(issues.map((issue) => locator.problem(issue)).sort(byPosition));
   yield;

@@ -7,6 +7,7 @@ export { schedulesSection as schedules } from '../on-call/schedules/schema.ts';
 export { compactSection as compact } from '../receivers/extension-sections.ts';
 export { messagesSection as messages } from '../receivers/locale/schema.ts';
 export { acknowledgeSection as acknowledge } from '../on-call/acknowledgements/schema.ts';
+export { eventWebhooksSection as eventWebhooks } from '../on-call/messages/events/schema.ts';
 export { silencesSection as silences } from '../muting/planned-silences/schema.ts';
 export { expectedAlertsSection as expectedAlerts } from '../alerts/expected/schema.ts';
 export { sourcesSection as sources } from '../alerts/sources/schema.ts';

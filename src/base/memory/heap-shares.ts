@@ -24,6 +24,8 @@ const HEAP_SHARES = {
   historyQueue: 0.015,
   /** Unsent events of all outputs. The oldest are dropped. */
   eventRecorder: 0.005,
+  /** Events that webhooks have not accepted yet. The oldest of the longest backlog are dropped. */
+  webhookEvents: 0.005,
   /** Messages for unreachable peers. The oldest are dropped, and repaired by the next synchronization. */
   peerQueues: 0.0075,
   /** The ends of resolved alerts, in a cluster. The oldest are forgotten. */

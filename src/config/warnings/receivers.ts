@@ -26,11 +26,13 @@ export function receiverNotes(config: Config, used: RoutesByReceiver): readonly 
       .flatMap((each) => (each.notices ?? []).flatMap((notice) => recipients.all(notice, each)))
       .map(({ name }) => name),
   );
+  const usedByEvents = new Set(extensions?.eventWebhooks.map(({ receiver }) => receiver));
   return receivers.filter(isDeclared).flatMap((receiver, index) => {
     const { name, integrations } = receiver;
     const path = ['receivers', index];
     const quoted = JSON.stringify(name);
-    if (!used.has(name) && !usedByNotices.has(name) && integrations.length > 0) {
+    const isUsed = used.has(name) || usedByNotices.has(name) || usedByEvents.has(name);
+    if (!isUsed && integrations.length > 0) {
       const message = `no route or follow-up uses receiver ${quoted}; add a route, or remove it`;
       return [{ code: 'receiver_unused', message, path }];
     }
