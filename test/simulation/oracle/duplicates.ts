@@ -5,7 +5,6 @@ import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
 import { LATENCY_MS, SLACK_MS } from './contract.ts';
 import {
-  deliveriesOf,
   describeDelivery,
   type Evidence,
   firstAlertOf,
@@ -154,17 +153,19 @@ function earliestRestartMs(evidence: Evidence, id: string, earlier: readonly Del
   return Math.min(last.atMs - delays * (plan.settings.escalation?.afterMs ?? 0), turnMs);
 }
 
-/** An integration without resolutions is notified again after one that the team got, which is judged by itself. */
+/** An integration without resolutions is notified again after the team got one of the alert or its group, which is judged by itself. */
 function hasUnsentResolution(
   evidence: Evidence,
   id: string,
   during: Interval,
-  { integration }: Delivery,
+  { integration, groupKey }: Delivery,
 ): boolean {
+  const resolves = (each: Delivery): boolean =>
+    each.resolved.includes(id) || (each.groupKey === groupKey && each.firing.length === 0);
   return (
     !sendsResolved(evidence.plan, integration) &&
-    deliveriesOf(evidence, 'team/0', id).some(
-      ({ resolved, atMs }) => resolved.includes(id) && containing([during], atMs),
+    evidence.deliveries.some(
+      (each) => each.integration === 'team/0' && resolves(each) && containing([during], each.atMs),
     )
   );
 }
@@ -247,10 +248,13 @@ function repairs(
     ...[previous, rival].map(({ atMs, closedMs = atMs }) => conditions.knownToAllMs(closedMs)),
   );
   // A replica that was isolated holds the resolutions of expired alerts for up to one more lifetime.
-  const isHeld = delivery.resolved.length > 0 && conditions.isIsolated(delivery.replica, previous.atMs);
+  const isHeld =
+    delivery.resolved.length > 0 && conditions.isIsolated(delivery.replica, previous.atMs);
   return (
     delivery.atMs <=
-    contract.deadlineMs(settledMs + (isHeld ? conditions.holdAfterIsolationMs : 0), { isContested: true }) +
+    contract.deadlineMs(settledMs + (isHeld ? conditions.holdAfterIsolationMs : 0), {
+      isContested: true,
+    }) +
       minIntervalMs(evidence.plan, delivery.integration)
   );
 }

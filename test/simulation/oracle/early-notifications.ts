@@ -1,9 +1,21 @@
 // Notifications before `group_wait` or `group_interval` has elapsed. Escalation steps have timers of their own.
-import { isAudit, hasSteps, minIntervalMs, routedIntegrations } from '../configuration.ts';
-import { containing, type Interval, overlapsAny } from '../intervals.ts';
+import {
+  isAudit,
+  hasSteps,
+  minIntervalMs,
+  routedIntegrations,
+  sendsResolved,
+} from '../configuration.ts';
+import { containing, covers, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
-import { describeDelivery, type Evidence, firstAlertOf, groupMembers } from './evidence.ts';
+import {
+  describeDelivery,
+  type Evidence,
+  firstAlertOf,
+  groupMembers,
+  shownFiring,
+} from './evidence.ts';
 import type { Finding } from './finding.ts';
 
 export function checkEarlyNotifications(evidence: Evidence): Finding[] {
@@ -54,11 +66,12 @@ function isBeforeGroupWait(
  * notified as soon as an alert reaches it, or an acknowledgement ends.
  */
 function isBeforeGroupInterval(
-  { plan, conditions }: Evidence,
+  evidence: Evidence,
   members: readonly AlertHistory[],
   previous: Delivery,
   { atMs, replica, integration, firing }: Delivery,
 ): boolean {
+  const { plan, conditions } = evidence;
   if (previous.replica !== replica || previous.firing.length === 0) return false;
   // Another replica's flush may have ended the group while that message waited.
   const hasEnded = members.every((each) => !containing(each.firing.certainly, previous.atMs));
@@ -66,10 +79,28 @@ function isBeforeGroupInterval(
   const isStep = hasSteps(plan) && !isAudit(integration);
   if (isStep && firing.some((id) => !previous.firing.includes(id))) return false;
   const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
+  if (mayReplaceResolution(evidence, members, previous, flushMs)) return false;
   // The first step also restarts for the alerts that later steps do not match.
   const hasEscalation = plan.settings.escalation !== undefined && !isAudit(integration);
   const restarts = members.flatMap(({ escalates, acknowledged }) =>
     escalates || hasEscalation ? acknowledged.ends : [],
   );
   return atMs < flushMs + plan.settings.groupIntervalMs && !overlapsAny([flushMs, atMs], restarts);
+}
+
+/**
+ * Whether a flush may have ended the group, and its resolution waited for `min_interval` until an alert fired. That message
+ * lists the current alerts, and the new group has its own timer.
+ */
+function mayReplaceResolution(
+  evidence: Evidence,
+  members: readonly AlertHistory[],
+  { integration, atMs }: Delivery,
+  flushMs: number,
+): boolean {
+  const { plan } = evidence;
+  if (minIntervalMs(plan, integration) === 0 || !sendsResolved(plan, integration)) return false;
+  const shown = members.flatMap(({ id }) => shownFiring(evidence, integration, id));
+  const firing = members.flatMap((each) => each.firing.certainly);
+  return containing(shown, flushMs) !== undefined && !covers(firing, [flushMs, atMs]);
 }

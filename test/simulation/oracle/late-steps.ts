@@ -32,6 +32,8 @@ interface Step {
   readonly integration: string;
   readonly previous: string;
   readonly afterMs: number;
+  /** The delay of a step after `previous` that is reached without a notification. */
+  readonly skippedAfterMs?: number;
 }
 
 export function checkLateSteps(evidence: Evidence): Finding[] {
@@ -55,7 +57,7 @@ export function checkLateSteps(evidence: Evidence): Finding[] {
 function heldByStepHours(evidence: Evidence, incident: Incident, step: Step): Finding[] {
   const { contract, conditions } = evidence;
   if (conditions.offDuty(step.previous).length === 0) return [];
-  const fromTeam = { ...step, previous: 'team/0', afterMs: 2 * step.afterMs };
+  const fromTeam = { ...step, previous: 'team/0', skippedAfterMs: step.afterMs };
   return overdueTimers(evidence, incident, fromTeam).filter(
     ({ sinceMs = 0, atMs }) =>
       contract.isHealthy([sinceMs, atMs]) && !conditions.hasRouteEdit([sinceMs, atMs]),
@@ -65,7 +67,7 @@ function heldByStepHours(evidence: Evidence, incident: Incident, step: Step): Fi
 /** The timer runs at the latest from when the previous step is notified of an alert that waits for this one. */
 function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Finding[] {
   const { contract, conditions, plan } = evidence;
-  const { integration, previous, afterMs } = step;
+  const { integration, previous, afterMs, skippedAfterMs } = step;
   const members = incident.members.map(({ alert, belongs }) => ({
     alert,
     waiting: within(certainlyWaiting(evidence, alert, integration), belongs.certainly).map(
@@ -91,6 +93,7 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       ),
     ),
   );
+  const nextOpenMs = (atMs: number): number => containing(closed, atMs)?.[1] ?? atMs;
   const outages = conditions.receiverOutages(integration);
   // Reaching the step clears its timer, also for an alert that joins just too late to be listed.
   const reached = announcedMs.map((atMs): Interval => [atMs, atMs + 1]);
@@ -102,7 +105,10 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
     without(period, [...reached, ...stopped]),
   );
   return periods.flatMap(([fromMs, toMs]): Finding[] => {
-    const dueMs = Math.min(...startsMs.filter((atMs) => fromMs <= atMs && atMs < toMs)) + afterMs;
+    const startMs = Math.min(...startsMs.filter((atMs) => fromMs <= atMs && atMs < toMs));
+    // Like any step, a skipped one is not reached until an alert is open.
+    const reachedMs = skippedAfterMs === undefined ? startMs : nextOpenMs(startMs + skippedAfterMs);
+    const dueMs = reachedMs + afterMs;
     const deadlines = without([dueMs, toMs], closed).flatMap((open) => {
       // An alert that fires again waits for a flush, but a call starts as soon as the phone is free.
       const flushMs = open[0] === dueMs ? dueMs : contract.deadlineMs(open[0]) + contract.skewMs;
@@ -239,6 +245,7 @@ function omissions(evidence: Evidence, incident: Incident, { integration }: Step
         const notified = notifiedPeriods(evidence, 'team/0', alert);
         return (
           !firing.includes(alert.id) &&
+          !missesResumedRetry(evidence, alert, delivery, previous) &&
           covers(waiting, flush) &&
           covers(notified, flush) &&
           covers(certainlyOpen(alert), flush)
@@ -249,6 +256,24 @@ function omissions(evidence: Evidence, incident: Incident, { integration }: Step
         return { kind: 'incomplete step', atMs, id: alert.id, message };
       });
   });
+}
+
+/**
+ * Whether a delivery resumes the retries that a mute has ended, and the alert has fired since the last attempt. From
+ * `guides/escalation.md`: an alert that fires again starts over at the first step.
+ */
+function missesResumedRetry(
+  { rejections }: Evidence,
+  { firing, muted }: AlertHistory,
+  { integration, groupKey, atMs }: Delivery,
+  previous: Delivery | undefined,
+): boolean {
+  const attempt = rejections.findLast(
+    (each) => each.integration === integration && each.groupKey === groupKey && each.atMs < atMs,
+  );
+  if (attempt === undefined || attempt.atMs < (previous?.atMs ?? 0)) return false;
+  const since: Interval = [attempt.atMs, atMs];
+  return overlapsAny(since, muted.possibly) && !covers(firing.certainly, since);
 }
 
 /** When an alert is certainly open, and the step does not show it as firing. */

@@ -206,8 +206,10 @@ function inventedResolutions(evidence: Evidence, channel: Channel): Finding[] {
     // As in Alertmanager, the resolution of an open incident also lists the alerts that fired between two flushes.
     if (firing.length > 0 || (deliveries[i - 1]?.firing.length ?? 0) > 0) return [];
     const listed = members.filter(({ id }) => resolved.includes(id));
-    const isInvented = listed.every(({ id, firing: { possibly } }) => {
-      const [firedMs = 0] = possibly.findLast(([fromMs]) => fromMs < atMs) ?? [];
+    const isInvented = listed.every(({ id, firing: { certainly, possibly } }) => {
+      // The resolution of an alert that has fired again is about the previous firing. `checkFalseNotifications` judges its delay.
+      const firings = possibly.filter(([fromMs]) => fromMs < atMs);
+      const [firedMs = 0] = firings.at(containing(certainly, atMs) ? -2 : -1) ?? [];
       const since: Interval = [firedMs, atMs];
       const isKnown = deliveriesOf(evidence, integration, id).some((each) =>
         containing([since], each.atMs),

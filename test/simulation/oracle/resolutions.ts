@@ -39,6 +39,7 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
         ...alert.held,
         ...alert.interrupted,
         ...unnoticed(evidence, alert.id, falselyFiring),
+        ...followerWaits(evidence, alert, falselyFiring),
       ]),
     )
     .filter((period) => !wasRegrouped(evidence, alert, integration, deliveries, period))
@@ -51,6 +52,18 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
   return overdue(evidence, { integration, alert, status: 'resolved' }, wrong, (atMs) =>
     shown.some(([, toMs]) => toMs === atMs && toMs < Infinity),
   );
+}
+
+/** As in Alertmanager, if only a follower's flush saw a firing, only that follower may be left to resolve it, after another peer wait. */
+function followerWaits(
+  { contract, conditions }: Evidence,
+  { firing }: AlertHistory,
+  pages: readonly Delivery[],
+): Interval[] {
+  return pages
+    .filter(({ atMs }) => contract.isHealthy([atMs, atMs]))
+    .filter((each) => !overlapsAny([conditions.earliestFlushMs(each), each.atMs], firing.possibly))
+    .map(({ atMs }) => [atMs, atMs + contract.peerWaitMs]);
 }
 
 /** A partition delays a resolution only until its sender has reached every replica. */
@@ -101,7 +114,7 @@ function wasRegrouped(
   return isDropped && isReplacedKey(plan.routeEdit, groupKey) && editMs < toMs;
 }
 
-/** Whether the alert may have been muted when its resolution was flushed. */
+/** Whether the alert may have been muted when its resolution was flushed. A step's time interval mutes it as a route's does. */
 function wasMuted(
   evidence: Evidence,
   alert: AlertHistory,
@@ -111,7 +124,8 @@ function wasMuted(
   const [fromMs] = period;
   const endedMs = alert.firing.certainly.findLast(([startMs]) => startMs < fromMs)?.[1] ?? fromMs;
   const flushedMs = missedDeadlineMs(evidence, integration, period) ?? fromMs;
-  return overlapsAny([Math.min(endedMs, fromMs), flushedMs], alert.muted.possibly);
+  const mutes = [...alert.muted.possibly, ...evidence.conditions.offDuty(integration)];
+  return overlapsAny([Math.min(endedMs, fromMs), flushedMs], mutes);
 }
 
 /** A message that closed the group has also ended its muted alerts. As in Alertmanager, a flap after that is not reported. */
@@ -126,7 +140,9 @@ function wasClosedWhileMuted(
   const { atMs: lastMs = Infinity } = last ?? {};
   return closingsMs(evidence, alert, integration).some(
     (closedMs) =>
-      lastMs < closedMs && closedMs <= atMs && overlapsAny([lastMs, closedMs], alert.muted.possibly),
+      lastMs < closedMs &&
+      closedMs <= atMs &&
+      overlapsAny([lastMs, closedMs], alert.muted.possibly),
   );
 }
 
