@@ -47,7 +47,11 @@ describe('an on-call user', () => {
     await page
       .getByText('Taken over from ann by bob · until resolved: <b>disk ordered</b>')
       .waitFor();
-    await hand.press(page.getByRole('button', { name: 'Withdraw for 3 alerts: bob' }));
+    // Neither a note nor a duration is required.
+    await hand.press(page.getByRole('button', { name: 'Take over or extend: bob' }));
+    await dialog.getByLabel('Your name').fill('ann');
+    await hand.press(dialog.getByRole('button', { name: 'Take over' }));
+    await hand.press(page.getByRole('button', { name: 'Withdraw for 3 alerts: ann' }));
     await page.getByText('Nothing is acknowledged').waitFor();
     await page.close();
   });

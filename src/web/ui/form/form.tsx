@@ -19,7 +19,7 @@ export function useTried(): boolean {
 export interface FormProps {
   readonly submitLabel: string;
   readonly isDangerous?: boolean;
-  /** For example while its data loads. Invalid fields and open questions block the form by themselves. */
+  /** Disables only `onSubmit`, for example while its data loads. Invalid fields and open questions block every action. */
   readonly isDisabled?: boolean;
   readonly onSubmit: Action;
   /** Further submit buttons, which run another action. */
@@ -43,9 +43,9 @@ export function Form(
     // The form renders the reason once the query cache has notified it.
     else window.setTimeout(() => focusBlocker(form));
   });
-  const submit = (action: Action): void => {
+  const submit = (action: Action, isBlocked = false): void => {
     flushSync(() => setTried(true));
-    if (focusBlocker(form) || isDisabled || isSubmitted.current) return;
+    if (focusBlocker(form) || isBlocked || isSubmitted.current) return;
     isSubmitted.current = true;
     mutate(
       async () => {
@@ -62,7 +62,7 @@ export function Form(
       leaveField(event.target as HTMLElement);
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    submit(onSubmit);
+    submit(onSubmit, isDisabled);
   };
   return (
     <form
@@ -71,7 +71,7 @@ export function Form(
       onKeyDown={onKeyDown}
       onSubmit={(event) => {
         event.preventDefault();
-        submit(onSubmit);
+        submit(onSubmit, isDisabled);
       }}
     >
       <TriedContext value={tried}>{props.children}</TriedContext>
