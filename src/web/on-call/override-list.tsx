@@ -121,7 +121,7 @@ function CancelDialog({ schedule, of }: RowProps): ReactElement {
         name: visibleText(`${of.member} (${of.schedule})`),
       })}
       change={change}
-      save={(submit) => editor.latest().then(() => submit(change))}
+      save={(submit) => editor.save(() => submit(change))}
     >
       <EditQuestion of={editor} />
       <p className="dialog-text">

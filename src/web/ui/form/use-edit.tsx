@@ -36,11 +36,10 @@ export interface Editor<Values> {
   readonly change: (changes: Partial<Values>) => void;
   readonly question: Question | undefined;
   readonly accept: () => void;
-  /** Fetches the object again, and returns what to save. @throws NotSaved if that raises a question */
-  readonly latest: () => Promise<Values>;
   /**
-   * Runs `request` with the result of `latest`. If its outcome is unknown, the form stops following the object, whose next
-   * change may be the user's own, and a retry repeats the request.
+   * Fetches the object again, and runs `request` with the changes applied. If its outcome is unknown, the form stops following
+   * the object, whose next change may be the user's own, and a retry repeats the request.
+   * @throws NotSaved if the fetched object raises a question
    */
   readonly save: <Result>(request: (values: Values) => Promise<Result>) => Promise<Result>;
   readonly isRestored: boolean;
@@ -67,21 +66,16 @@ export function useEdit<Values extends Editable, Data>(
       if (storageId !== undefined) storeEdit(storageId, after);
       return after;
     });
-  const refetch = async (): Promise<Values> => {
-    const fresh =
-      attempted ?? valuesOf((await source?.query.refetch({ throwOnError: true }))?.data);
-    if (questionOf(edit, fresh) !== undefined) throw new NotSaved();
-    return fresh;
-  };
   return {
     current,
     values: { ...current, ...edit.changes },
     change: (changes) => update((before) => withChanges(before, current, changes)),
     question: questionOf(edit, current),
     accept: () => update((before) => accepted(before, current)),
-    latest: async () => ({ ...(await refetch()), ...edit.changes }),
     save: async (request) => {
-      const fresh = await refetch();
+      const fresh =
+        attempted ?? valuesOf((await source?.query.refetch({ throwOnError: true }))?.data);
+      if (questionOf(edit, fresh) !== undefined) throw new NotSaved();
       setAttempted(fresh);
       return request({ ...fresh, ...edit.changes }).catch((error: unknown) => {
         const { status = 0 } = error instanceof ApiError ? error : {};
