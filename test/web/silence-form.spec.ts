@@ -119,6 +119,14 @@ describe('a silence', () => {
     await page.close();
   });
 
+  it('says that the server is unreachable if its preview gets no response', async () => {
+    const page = await open('#/silences/new');
+    await page.route('**/silences/preview', (route) => route.abort());
+    await type(page, 'job=offline');
+    await page.getByRole('alert').getByText('Can’t reach the server').waitFor();
+    await page.close();
+  });
+
   it('reads a plus in a link as a space only if an alert has that value', async () => {
     const page = await open('#/silences/new?filter={version="v1.30.4+k3s1"}');
     await page.getByRole('button', { name: 'Edit: version="v1.30.4+k3s1"' }).waitFor();

@@ -7,6 +7,7 @@ import { pageDefaults } from '../base/page-defaults.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { showToast } from '../shell/toasts.tsx';
+import { useErrorText } from '../ui/form/use-action.ts';
 import { Icon } from '../ui/icons.tsx';
 import { Popup } from '../ui/popup.tsx';
 import { IS_PASSWORD_REQUESTED, PasswordForm } from './password-form.tsx';
@@ -70,13 +71,14 @@ export function SignInMethods(): ReactElement {
 /** Renders nothing for a user of a proxy or a token, whom Tocsin cannot sign out. */
 export function SignOutButton(): ReactElement | null {
   const t = useT();
+  const textOf = useErrorText();
   if (pageDefaults.access?.user?.canSignOut !== true) return null;
   const baseUrl = absoluteUrl('.');
   const signOut = (): void =>
     void postJson('-/logout', { baseUrl } satisfies SignOutRequest).then(
       // Not a reload, because the page's URL may have a password.
       () => window.location.replace(baseUrl),
-      (error: unknown) => showToast('bad', error instanceof Error ? error.message : String(error)),
+      (error: unknown) => showToast('bad', textOf(error as Error)),
     );
   return (
     <button type="button" className="button" onClick={signOut}>

@@ -6,7 +6,7 @@ import { useAlert, useTimeline } from '../queries/alerts.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { EscalateButton } from '../incident-actions/escalate-button.tsx';
 import { ExternalLinks } from '../ui/external-links.tsx';
-import { Loading } from '../ui/states.tsx';
+import { Loading, QueryError } from '../ui/states.tsx';
 import { Annotations, Facts, LabelList } from './alert-facts.tsx';
 import { alertHref, explainHref, silenceAlertHref } from './alerts-url.ts';
 import { Deliveries } from './deliveries.tsx';
@@ -98,8 +98,7 @@ function Next({
 }): ReactElement {
   const t = useT();
   if (gone) return <p className="soft">{t('panel.over')}</p>;
-  if (detail === undefined)
-    return error === null ? <Loading /> : <p className="field-error">{error.message}</p>;
+  if (detail === undefined) return error === null ? <Loading /> : <QueryError error={error} />;
   return (
     <>
       {detail.acknowledged !== undefined && (
@@ -119,7 +118,7 @@ function Notifications({ of }: { readonly of: AlertDetail }): ReactElement {
     <section>
       <h3>{t('panel.next')}</h3>
       {data !== undefined && <Deliveries timeline={data} alert={of} />}
-      {error !== null && <p className="field-error">{error.message}</p>}
+      <QueryError error={error} />
     </section>
   );
 }

@@ -10,7 +10,8 @@ import { useT } from '../i18n/i18n.tsx';
 import { pageTeam, usePagePreview } from '../queries/incident-actions.ts';
 import { showDialog } from '../ui/dialog.tsx';
 import { AuthorField, TextField, useAuthor } from '../ui/form/fields.tsx';
-import { FormDialog } from '../ui/form/form.tsx';
+import { FormDialog, FormError } from '../ui/form/form.tsx';
+import { BatchLoading } from '../ui/form/use-batch.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { namesOf } from './names.ts';
 
@@ -54,9 +55,7 @@ function PageDialog({ schedule }: { readonly schedule: string }): ReactElement {
       isDisabled={who === ''}
       onSubmit={submit}
     >
-      <p className="dialog-text" aria-live="polite">
-        {preview ? <Effect of={preview} /> : (error?.message ?? t('loading'))}
-      </p>
+      {preview ? <Effect of={preview} /> : <BatchLoading error={error} />}
       <TextField
         label={t('pageTeam.message')}
         value={message}
@@ -73,14 +72,12 @@ function PageDialog({ schedule }: { readonly schedule: string }): ReactElement {
 function Effect({ of: { recipients, mutedBy } }: { readonly of: PagePreview }): ReactElement {
   const t = useT();
   if (recipients.length === 0)
-    return (
-      <strong className="field-error">{t(`pageTeam.rejected.${mutedBy ?? 'unrouted'}`)}</strong>
-    );
+    return <FormError>{t(`pageTeam.rejected.${mutedBy ?? 'unrouted'}`)}</FormError>;
   return (
-    <>
+    <p className="dialog-text" role="status">
       <strong>{t('pageTeam.first', { who: namesOf(recipients) })}</strong>
       <br />
       <span className="soft">{t('pageTeam.text')}</span>
-    </>
+    </p>
   );
 }

@@ -20,7 +20,7 @@ export function ChangePreview({
 }): ReactElement {
   const t = useT();
   const periodText = usePeriodText();
-  const errorText = useErrorText();
+  const errorText = useErrorText('failure.unreachable');
   const hasSchedules = data?.changes.some((each) => each.schedule !== schedule) === true;
   const person = (name = ''): ReactElement =>
     name === '' ? <span className="bad">{t('onCall.noRecipient')}</span> : <Person name={name} />;

@@ -6,7 +6,7 @@ import type { Matcher } from '../base/matchers.ts';
 import { severityOf } from '../../contract/severity.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
-import { Loading } from '../ui/states.tsx';
+import { Loading, QueryError } from '../ui/states.tsx';
 
 /** The alerts that the matchers currently match. */
 export function Preview({
@@ -21,12 +21,7 @@ export function Preview({
 }): ReactElement {
   const t = useT();
   if (matchers.length === 0) return <p className="soft preview-none">{t('preview.noMatchers')}</p>;
-  if (preview.error !== null)
-    return (
-      <p className="field-error" role="alert">
-        {preview.error.message}
-      </p>
-    );
+  if (preview.error !== null) return <QueryError error={preview.error} />;
   const { data } = preview;
   if (data === undefined) return <Loading />;
   const { unseen = 0 } = data;

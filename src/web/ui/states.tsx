@@ -3,6 +3,7 @@ import { useIsFetching } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import { ApiError } from '../base/http.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { useErrorText } from './form/use-action.ts';
 import { Icon, type IconName } from './icons.tsx';
 
 export function Loading(): ReactElement {
@@ -33,6 +34,18 @@ export function Empty({
       <strong>{title}</strong>
       {children}
     </div>
+  );
+}
+
+/** A failed read inside a form or panel. Renders nothing without an error. */
+export function QueryError({ error }: { readonly error: Error | null }): ReactNode {
+  const textOf = useErrorText('failure.unreachable');
+  return (
+    error && (
+      <p className="field-error" role="alert">
+        {textOf(error)}
+      </p>
+    )
   );
 }
 

@@ -4,7 +4,7 @@ import { ApiError } from '../../base/http.ts';
 import { usePreferences } from '../../base/preferences.ts';
 import { visibleText } from '../../base/safe-link.ts';
 import { formatDayAndTime } from '../../base/time.ts';
-import { useLanguage, useT } from '../../i18n/i18n.tsx';
+import { type TextKey, useLanguage, useT } from '../../i18n/i18n.tsx';
 import { showToast } from '../../shell/toasts.tsx';
 
 /** Makes a change on the server. May resolve to the text of a toast. */
@@ -27,12 +27,11 @@ export function useActionMutation(
 }
 
 /** In the page's language and time zone. Replaces the browser's words for a missing response, such as "Failed to fetch". */
-export function useErrorText(): (error: Error) => string {
+export function useErrorText(noResponse: TextKey = 'form.noResponse'): (error: Error) => string {
   const [t, language, { zone }] = [useT(), useLanguage(), usePreferences()];
   return (error) => {
     if (!(error instanceof ApiError)) return error.message;
-    if (error.reason === undefined)
-      return error.status === 0 ? t('form.noResponse') : error.message;
+    if (error.reason === undefined) return error.status === 0 ? t(noResponse) : error.message;
     const { type, name = '', other = '', at, n = 0 } = error.reason;
     const time = at === undefined ? '' : formatDayAndTime(at, language, zone);
     return visibleText(t(`rejected.${type}`, { name, other, time, n }));

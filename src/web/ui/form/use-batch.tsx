@@ -4,7 +4,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { visibleText } from '../../base/safe-link.ts';
 import { settleEach } from '../../base/settle-each.ts';
 import { useT } from '../../i18n/i18n.tsx';
-import { FormError } from './form.tsx';
+import { QueryError } from '../states.tsx';
 import { useErrorText } from './use-action.ts';
 
 /** The subject of one request of a bulk action. */
@@ -64,8 +64,7 @@ export function useBatch<Item extends BatchItem>({ load, onSent }: BatchSource<I
 
 export function BatchLoading({ error }: { readonly error: Error | null }): ReactElement {
   const t = useT();
-  const textOf = useErrorText();
-  if (error !== null) return <FormError>{textOf(error)}</FormError>;
+  if (error !== null) return <QueryError error={error} />;
   return (
     <p className="dialog-text soft" role="status">
       {t('loading')}
