@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import { changePreferences, usePreferences, type Preferences } from '../base/preferences.ts';
 import { useT, type TextKey } from '../i18n/i18n.tsx';
+import { AuthorField, SelectField } from '../ui/form/fields.tsx';
 
 interface Choice<K extends keyof Preferences> {
   readonly name: K;
@@ -59,7 +60,6 @@ const REFRESH = choice({
 
 export function SettingsPage(): ReactElement {
   const t = useT();
-  const { creator } = usePreferences();
   return (
     <div className="page page-narrow">
       <h1>{t('nav.settings')}</h1>
@@ -70,15 +70,7 @@ export function SettingsPage(): ReactElement {
         <Select choice={ZONE} />
         <Select choice={WEEK} />
         <Select choice={REFRESH} />
-        <label className="field">
-          <span className="field-label">{t('settings.creator')}</span>
-          <input
-            className="input"
-            value={creator}
-            maxLength={1024}
-            onChange={(event) => changePreferences({ creator: event.currentTarget.value })}
-          />
-        </label>
+        <AuthorField label={t('settings.creator')} />
       </div>
     </div>
   );
@@ -93,22 +85,19 @@ function Select<K extends keyof Preferences>({
   const preferences = usePreferences();
   const { name, text, options } = choice;
   return (
-    <label className="field">
-      <span className="field-label">{t(text)}</span>
-      <select
-        className="input"
-        value={options.findIndex(([value]) => value === preferences[name])}
-        onChange={(event) => {
-          const chosen = options[Number(event.currentTarget.value)];
-          if (chosen !== undefined) changePreferences({ [name]: chosen[0] });
-        }}
-      >
-        {options.map(([value, optionText], index) => (
-          <option key={String(value)} value={index}>
-            {t(optionText)}
-          </option>
-        ))}
-      </select>
-    </label>
+    <SelectField
+      label={t(text)}
+      value={options.findIndex(([value]) => value === preferences[name])}
+      onChange={(event) => {
+        const chosen = options[Number(event.currentTarget.value)];
+        if (chosen !== undefined) changePreferences({ [name]: chosen[0] });
+      }}
+    >
+      {options.map(([value, optionText], index) => (
+        <option key={String(value)} value={index}>
+          {t(optionText)}
+        </option>
+      ))}
+    </SelectField>
   );
 }
