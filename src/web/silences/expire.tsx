@@ -51,7 +51,7 @@ function ExpireDialog({ silences, onDone }: ExpireProps): ReactElement {
   };
   return (
     <FormDialog
-      title={t('expire.title', { n: silences.length })}
+      title={t('expire.title', { n: ids.length })}
       submitLabel={t('expire.confirm')}
       isDangerous
       onSubmit={expire}
