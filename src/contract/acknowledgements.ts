@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { ACKNOWLEDGEMENT_CHANNELS } from './common.ts';
+import { reassignedSchema } from './reassignments.ts';
 import { fingerprint } from './requests.ts';
 import {
   array,
@@ -114,6 +115,7 @@ export const acknowledgedAlertSchema = model(
     reporterLabels: optional(array(string()), 'As in `AlertView`.'),
     startsAt: timestamp(),
     included: flag('It joined the incident after the acknowledgement.'),
+    reassigned: optional(reassignedSchema),
   }),
 );
 export type AcknowledgedAlert = Infer<typeof acknowledgedAlertSchema>;

@@ -1,4 +1,5 @@
 import { acknowledgedSchema, muteViewSchema } from './common.ts';
+import { reassignedSchema } from './reassignments.ts';
 import {
   array,
   flag,
@@ -50,6 +51,7 @@ export const alertViewSchema = model(
     receivers: array(string(), 'In route order, without duplicates.'),
     muted: array(muteViewSchema, 'Empty if the alert is active.'),
     acknowledged: optional(acknowledgedSchema),
+    reassigned: optional(reassignedSchema),
     undelivered: flag(
       'In `/alerts/group`: it counts as `undelivered` or `omitted` for a receiver.',
     ),

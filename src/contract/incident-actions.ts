@@ -1,10 +1,17 @@
 import * as z from 'zod/mini';
 import { MUTE_REASONS } from './common.ts';
+import {
+  MAX_NOTE_LENGTH,
+  REASSIGNMENT_OBSTACLES,
+  reassignedSchema,
+  reassignmentTargetSchema,
+} from './reassignments.ts';
 import { recipientFields } from './recipients.ts';
 import { fingerprint } from './requests.ts';
 import {
   array,
   described,
+  flag,
   type Infer,
   integer,
   labels,
@@ -32,11 +39,19 @@ export const escalationPreviewRequest = z.object({
     z.optional(z.string().check(z.maxLength(100))),
     'The requester, whose own steps are skipped. Defaults to the authenticated user.',
   ),
+  to: described(
+    z.optional(z.string().check(z.minLength(1), z.maxLength(300))),
+    'Reassigns the alerts to this team or person instead of the next step. Write `person:NAME` if a team has the same name.',
+  ),
 });
 export type EscalationPreviewRequest = z.infer<typeof escalationPreviewRequest>;
 
 export const escalateRequest = z.extend(escalationPreviewRequest, {
-  preview: described(token, 'The `id` of the preview of the same alerts and requester.'),
+  preview: described(token, 'The `id` of the preview of the same alerts, requester and target.'),
+  note: described(
+    z.optional(z.string().check(z.maxLength(MAX_NOTE_LENGTH))),
+    'Shown in the page to the target. Requires `to`.',
+  ),
 });
 export type EscalateRequest = z.infer<typeof escalateRequest>;
 
@@ -72,6 +87,15 @@ export const escalationPreviewSchema = model(
       }),
       'The acknowledgements that would end.',
     ),
+    to: optional(reassignmentTargetSchema, 'Set for a reassignment.'),
+    obstacle: optional(
+      oneOf(REASSIGNMENT_OBSTACLES),
+      'Why nothing would be reassigned: the alerts are `muted`, resolved or without escalation, the target is their `current` one, or it has `nobody` else to page.',
+    ),
+    canReassign: flag(
+      'One of the alerts is firing and unmuted on a route with escalation, and a target exists.',
+    ),
+    reassigned: optional(reassignedSchema),
   }),
 );
 export type EscalationPreview = Infer<typeof escalationPreviewSchema>;

@@ -36,7 +36,7 @@ export function* explain(labels: LabelSet, source: ExplainSource): Steps<Explain
   const { steps, routes } = traceRoutes(tree, labels);
   const byTime = new MutedRoutes(groups.routes, nowMs);
   const explained: ExplainedRoute[] = [];
-  const escalations = groups.routes.of(labels).filter(({ isEscalation }) => isEscalation);
+  const escalations = groups.routes.of(labels).filter(({ origin }) => origin !== undefined);
   for (const route of [...routes, ...escalations])
     explained.push(yield* explainRoute(route, labels, source, byTime));
   return {

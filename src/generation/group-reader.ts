@@ -108,8 +108,8 @@ export class GroupReader {
   }
 
   /** See `OnCallStage.restartsPaging`. */
-  restartsPaging({ options, isEscalation }: Route): boolean {
-    return this.#generation.onCall.restartsPaging(options.receiver, isEscalation);
+  restartsPaging({ options, origin }: Route): boolean {
+    return this.#generation.onCall.restartsPaging(options.receiver, origin !== undefined);
   }
 
   /** See `FlushStep.awaitsTurn`. */
@@ -120,7 +120,7 @@ export class GroupReader {
   /** The cancellation reason for the integrations that have not been notified of the alert. */
   canceledBy(route: Route, alert: Alert, nowMs: number): Cancellation | undefined {
     const isAcknowledged = this.#generation.acknowledgements.of(alert, nowMs) !== undefined;
-    if (isAcknowledged && (route.isEscalation || this.#awaitsOnlyCalls(route, alert)))
+    if (isAcknowledged && (route.origin !== undefined || this.#awaitsOnlyCalls(route, alert)))
       return 'acknowledgement';
     return this.escalation?.isSkipped(route, alert) === true ? 'escalation' : undefined;
   }

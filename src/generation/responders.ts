@@ -25,10 +25,13 @@ export function pagedPeople(generation: Generation, alerts: Iterable<Alert>): re
 export function respondersOf(generation: () => Generation, clock: Clock): Responders {
   return {
     paged(alert) {
-      const { acknowledgements } = generation();
+      const { acknowledgements, escalator } = generation();
       if (acknowledgements.of(alert, clock.now()) !== undefined) return [];
-      // A page from before an acknowledgement was answered.
-      const sinceMs = acknowledgements.restartedAtMs(alert, clock.now());
+      // A page from before an acknowledgement or a reassignment was answered.
+      const sinceMs = Math.max(
+        acknowledgements.restartedAtMs(alert, clock.now()),
+        escalator?.view.lastReassignmentOf([alert])?.atMs ?? -Infinity,
+      );
       const pages = pagesOf(generation(), alert).filter(({ atMs }) => atMs >= sinceMs);
       return [...new Set(pages.map(({ person }) => person))];
     },

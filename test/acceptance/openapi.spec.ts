@@ -190,6 +190,7 @@ it('documents the responses of every operation', async () => {
     body: { by: 'ada' },
   });
   const escalated = { alerts: [group?.alerts[0]?.fingerprint] };
+  await call('GET /escalations/targets', 200);
   await call('POST /escalations/preview', 200, { body: escalated });
   await call('POST /escalations', 409, { body: { ...escalated, preview: '', by: 'ada' } });
   await call('POST /schedules/{name}/pages', 200, {

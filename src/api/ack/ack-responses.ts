@@ -32,6 +32,7 @@ const STATUS: Readonly<Record<AckError, number>> = {
   nothingToUpdate: 409,
   notExtended: 409,
   notEscalated: 409,
+  notReassigned: 409,
   notResolved: 409,
   noNote: 400,
   limit: 400,

@@ -33,6 +33,7 @@ export class AckSubjects {
       labels,
       ended: alerts.length === 0 ? await this.lookup.ended(linked) : undefined,
       escalation: await this.escalations.preview(alerts, values.by),
+      reassignment: await this.escalations.reassignment(alerts, values.by, values.to),
       pages: alerts.filter(isManualPage),
       muted,
       differing,

@@ -57,7 +57,8 @@ export class AckController {
     const linked = await this.reader.alertsOf(token);
     if (typeof linked === 'string') return this.responses.error(exchange, linked);
     const by = caller.identity?.name ?? this.reader.personOf(query) ?? rememberedName(cookie);
-    const about = await this.subjects.of(linked, { by, comment: '' }, query['changed']?.[0]);
+    const values = { by, comment: '', to: query['to']?.[0] };
+    const about = await this.subjects.of(linked, values, query['changed']?.[0]);
     return this.responses.page(exchange, await this.results.noticeOf(query, linked, about), about);
   }
 
@@ -66,7 +67,7 @@ export class AckController {
   @Endpoint({
     ...LINK_ENDPOINT,
     summary:
-      'Acknowledge or escalate alerts, resolve a manual page, or update or undo an acknowledgement',
+      'Acknowledge, escalate or reassign alerts, resolve a manual page, or update or undo an acknowledgement',
     description:
       'With the token of an `.AnswerURL`, receives the key press or the status callback of a phone call instead.',
     consumes: 'form',
@@ -102,7 +103,8 @@ export class AckController {
     if ('error' in outcome) {
       // The selection is kept, so that submitting again cannot acknowledge other alerts.
       const values =
-        (form.undo ?? form.update ?? form.escalate ?? form.resolve) === undefined
+        (form.undo ?? form.update ?? form.escalate ?? form.resolve) === undefined ||
+        form.to !== undefined
           ? form
           : { by: form.by, comment: '' };
       return this.responses.error(exchange, outcome.error, await this.subjects.of(linked, values));

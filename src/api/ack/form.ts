@@ -1,3 +1,4 @@
+import { MAX_NOTE_LENGTH } from '../../contract/reassignments.ts';
 import { parseQueryString } from '../http/query-string.ts';
 import type { AckError } from './texts.ts';
 
@@ -13,6 +14,8 @@ export interface FormValues {
   readonly alerts?: ReadonlySet<string>;
   /** Whether to include the alerts that join the incident. */
   readonly includeNew?: boolean;
+  /** The target of a reassignment, whose note is `comment`. Empty asks for the list of targets. */
+  readonly to?: string | undefined;
 }
 
 export interface SubmittedForm extends FormValues {
@@ -47,6 +50,7 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
   const { note = [], 'take-over': takeOver = [], extend = [] } = fields;
   const [update] = [...note, ...takeOver, ...extend];
   const [resolve] = fields['resolve'] ?? [];
+  const [to] = fields['to'] ?? [];
   const needsSelection = (update ?? resolve) === undefined;
   const values = { by: authorOf(oneLine(by[0])), comment: (comment[0] ?? '').trim() };
   const alerts = new Set(alert.flatMap((each) => each.match(FINGERPRINT) ?? []));
@@ -58,16 +62,19 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
     undo: undo[0],
     update,
     escalate: fields['escalate']?.[0],
+    to,
     resolve,
     takeOver: takeOver.length > 0,
     extend: extend.length > 0,
-    error: validate(values) ?? (needsSelection && alerts.size === 0 ? 'noneSelected' : undefined),
+    error:
+      validate(values, to === undefined ? MAX_COMMENT_LENGTH : MAX_NOTE_LENGTH) ??
+      (needsSelection && alerts.size === 0 ? 'noneSelected' : undefined),
   };
 }
 
-function validate({ by, comment }: FormValues): AckError | undefined {
+function validate({ by, comment }: FormValues, maxCommentLength: number): AckError | undefined {
   if (by === '') return 'noName';
-  if (by.length > MAX_NAME_LENGTH || comment.length > MAX_COMMENT_LENGTH) return 'tooLong';
+  if (by.length > MAX_NAME_LENGTH || comment.length > maxCommentLength) return 'tooLong';
   return undefined;
 }
 

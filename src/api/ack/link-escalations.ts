@@ -2,18 +2,35 @@ import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../alerts/alert.ts';
 import { CodedError } from '../../base/errors.ts';
 import { type EscalationPreview, MAX_ESCALATED_ALERTS } from '../../contract/incident-actions.ts';
+import { targetId } from '../../on-call/escalation/targets.ts';
 import type { Caller } from '../access/caller.ts';
 import { EscalationsService } from '../ext/incident-actions/escalations.service.ts';
 import type { Outcome, SubmittedForm } from './form.ts';
 import type { LinkedAlerts } from './linked-alerts.ts';
+import type { ReassignmentChoice } from './escalation-forms.ts';
 
-/** "Escalate now" on the page behind an acknowledgement link. */
+/** "Escalate now" and "Reassign" on the page behind an acknowledgement link. */
 @Injectable()
 export class LinkEscalations {
   constructor(private readonly service: EscalationsService) {}
 
   preview(linked: readonly Alert[], by: string): Promise<EscalationPreview> {
     return this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by);
+  }
+
+  /** `to` is the user's choice: undefined before one, and empty for the list of all targets. */
+  async reassignment(
+    linked: readonly Alert[],
+    by: string,
+    to: string | undefined,
+  ): Promise<ReassignmentChoice> {
+    const { targets } = this.service;
+    if (!targets.some((each) => targetId(each) === to))
+      return { targets, listsAll: to !== undefined };
+    return {
+      targets,
+      preview: await this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by, to),
+    };
   }
 
   wasApplied(linked: readonly Alert[], preview: string | undefined): boolean {
@@ -39,11 +56,12 @@ export class LinkEscalations {
         throw new CodedError('conflict', 'a link cannot end the acknowledgement of other alerts');
     };
     try {
-      await this.service.escalate(alerts, { preview, by: form.by, authorize }, caller);
+      const { by, to, comment: note } = form;
+      await this.service.escalate(alerts, { preview, by, to, note, authorize }, caller);
       return { id: preview };
     } catch (error) {
-      if (error instanceof CodedError && error.code === 'conflict')
-        return { error: 'notEscalated' };
+      if (error instanceof CodedError && ['conflict', 'not_found'].includes(error.code))
+        return { error: form.to === undefined ? 'notEscalated' : 'notReassigned' };
       throw error;
     }
   }

@@ -26,9 +26,10 @@ export class LinkResults {
   ) {}
 
   /** `id` is that of the form's `Outcome`. */
-  queryOf({ escalate, resolve, update, undo }: SubmittedForm, id: string): string {
+  queryOf({ escalate, to, resolve, update, undo }: SubmittedForm, id: string): string {
     const value = encodeURIComponent(id);
-    if (escalate !== undefined) return `escalated=${value}`;
+    if (escalate !== undefined)
+      return `escalated=${value}${to === undefined ? '' : '&reassigned=1'}`;
     if (resolve !== undefined) return `resolved=${value}`;
     if (update !== undefined) return `updated=${value}&updates=${this.#updateCount(id)}`;
     return undo === undefined ? `changed=${value}` : `changed=${value}&undone=1`;
@@ -50,7 +51,7 @@ export class LinkResults {
     about: AckSubject,
   ): Promise<Notice | undefined> {
     if (this.escalations.wasApplied(linked.alerts, query['escalated']?.[0]))
-      return { kind: 'escalated' };
+      return { kind: query['reassigned'] === undefined ? 'escalated' : 'reassigned' };
     if (await this.pages.isResolved(query['resolved']?.[0])) return { kind: 'resolved' };
     const { changed: [changedId] = [], updated: [updatedId] = [] } = query;
     if (about.acknowledged.some(([{ id, updates }]) => id === updatedId && updates !== undefined))

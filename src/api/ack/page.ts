@@ -4,24 +4,23 @@ import {
 } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { severityOf } from '../../alerts/severity.ts';
-import type { EscalationPreview } from '../../contract/incident-actions.ts';
-import { recipientName } from '../../contract/recipient-names.ts';
 import { subjectOf } from '../../labels/alert-subject.ts';
 import { isIncluded } from '../../on-call/acknowledgements/coverage.ts';
 import { lastTakeover } from '../../on-call/acknowledgements/updates.ts';
 import { spokenAuthor } from '../../receivers/calls/speech.ts';
 import { alertDetails, fingerprintOf, pairs, WEB_UI } from './alert-details.ts';
+import {
+  type Escalatable,
+  escalationForm,
+  reassignedStatus,
+  reassignmentPage,
+  targetLinks,
+} from './escalation-forms.ts';
 import { MAX_COMMENT_LENGTH } from './form.ts';
 import { htmlDocument, nameField, unsavedWarning } from './layout.ts';
 import type { EndedAlerts } from './linked-alerts.ts';
 import { type Markup, markup } from './markup.ts';
-import {
-  acknowledgeForm,
-  MAX_CHECKBOXES,
-  mutedSelection,
-  type Selectable,
-  selection,
-} from './selection.ts';
+import { acknowledgeForm, MAX_CHECKBOXES, mutedSelection, selection } from './selection.ts';
 import {
   type AckTexts,
   type Language,
@@ -41,7 +40,7 @@ const MAX_NOTES = 5;
 /** The result of a submission, shown at the top. */
 export type Notice =
   | { readonly kind: 'done'; readonly alerts: number }
-  | { readonly kind: 'undone' | 'updated' | 'escalated' | 'resolved' }
+  | { readonly kind: 'undone' | 'updated' | 'escalated' | 'reassigned' | 'resolved' }
   | { readonly kind: 'error'; readonly error: AckError };
 
 export interface AckView {
@@ -52,18 +51,15 @@ export interface AckView {
   readonly about: AckSubject | undefined;
 }
 
-export interface AckSubject extends Selectable {
+export interface AckSubject extends Escalatable {
   /** Acknowledgements with their firing alerts, newest first. */
   readonly acknowledged: readonly (readonly [Acknowledgement, readonly Alert[]])[];
   /** Undefined while an alert is firing. */
   readonly ended: EndedAlerts | undefined;
-  /** The firing alerts of each acknowledgement by its ID, including those of other groups. */
-  readonly covered: ReadonlyMap<string, readonly Alert[]>;
   /** IDs of the acknowledgements that get an undo button. */
   readonly undoable: ReadonlySet<string>;
   /** IDs of the acknowledgements that cover no alerts outside the link. */
   readonly updatable: ReadonlySet<string>;
-  readonly escalation: EscalationPreview;
   /** The firing manual pages. */
   readonly pages: readonly Alert[];
   /** Whether the replica has changes that it could not save. */
@@ -75,7 +71,11 @@ export interface AckSubject extends Selectable {
 export function ackPage({ language, nowMs, notice, about }: AckView): string {
   const texts = TEXTS[language];
   const warning = about?.isUnsaved === true ? unsavedWarning(language) : undefined;
-  const content = markup`${notice && noticeOf(notice, texts)}${warning}${about && subject(about, texts, nowMs)}`;
+  const top = markup`${notice && noticeOf(notice, texts)}${warning}`;
+  const reassignment = about && reassignmentPage(about, texts);
+  if (reassignment !== undefined)
+    return htmlDocument(language, texts.reassignTitle, markup`${top}${reassignment}`);
+  const content = markup`${top}${about && subject(about, texts, nowMs)}`;
   const isAnswered = about !== undefined && about.acknowledged.length > 0 && !needsAnswer(about);
   return htmlDocument(language, isAnswered ? texts.acknowledgedTitle : texts.title, content);
 }
@@ -94,9 +94,9 @@ function noticeOf(notice: Notice, texts: AckTexts): Markup {
 function subject(about: AckSubject, texts: AckTexts, nowMs: number): Markup {
   const { labels, open } = about;
   const isUrgent = needsAnswer(about);
-  return markup`<p class="group">${pairs(labels, labels.names)}</p>
+  return markup`<p class="group">${pairs(labels, labels.names)}</p>${reassignedStatus(about, texts, nowMs)}
 ${isUrgent ? selection(about, texts, nowMs) : status(about, texts, nowMs)}
-${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}${resolveForm(about, texts)}
+${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}${targetLinks(about, texts)}${resolveForm(about, texts)}
 ${mutedSelection(about, texts, nowMs)}
 ${open.length === 0 ? undefined : acknowledgeForm(about, texts, { nowMs, isUrgent })}
 `;
@@ -202,33 +202,6 @@ function handoverForms(
 ${fields}
 <label class="field">${texts.note}<input name="comment" maxlength="${MAX_COMMENT_LENGTH}" autocomplete="off"></label>
 <button name="note" value="${id}">${texts.addNote}</button>${isOwner ? takeOver : undefined}<button name="extend" value="${id}">${texts.extend(duration)}</button>
-</form></details>`;
-}
-
-/** Collapsed, so that a stray tap pages nobody. */
-function escalationForm(
-  { escalation, open, covered, muted, values }: AckSubject,
-  texts: AckTexts,
-): Markup | undefined {
-  const { id, alerts, recipients, acknowledgements, restarted = [] } = escalation;
-  if (recipients.length === 0) return undefined;
-  const escalated = new Set(alerts);
-  const isOther = (alert: Alert): boolean =>
-    !muted.has(alert.labels) && !escalated.has(fingerprintOf(alert));
-  if (acknowledgements.some((each) => covered.get(each.id)?.some(isOther)))
-    return markup`<p class="quiet">${texts.escalateInWebUi}</p>`;
-  const names = recipients.map(recipientName).join(', ');
-  const restarts =
-    restarted.length === 0
-      ? undefined
-      : markup`<p>${texts.restarts(restarted.map(recipientName).join(', '))}</p>`;
-  const caveat = open.length > 0 && alerts.length > 1 ? texts.ignoresSelection : undefined;
-  const ends = acknowledgements.map(({ by }) => markup`<p>${texts.endsAcknowledgement(by)}</p>`);
-  return markup`<details><summary>${texts.escalateTo(names)}</summary>
-<p>${texts.escalationEffect(names, alerts.length)} ${caveat}</p>${ends}${restarts}
-<form method="post" class="handover escalate"><input type="hidden" name="alert" value="${alerts.join('')}">
-${nameField(values, texts)}
-<button name="escalate" value="${id}">${texts.escalate}</button>
 </form></details>`;
 }
 

@@ -48,6 +48,8 @@ html { scroll-padding-bottom: 170px; }
 button { min-height: 46px; padding: 8px 20px; font: inherit; font-weight: 600; color: inherit; background: var(--surface); border: 1px solid var(--line-strong); border-radius: 7px; cursor: pointer; }
 .primary { color: #fff; background: var(--accent); border-color: var(--accent); }
 .handover { display: flex; flex-wrap: wrap; gap: 0 8px; }
+.targets { display: flex; flex-wrap: wrap; gap: 8px; margin: 0 0 16px; }
+.targets a { min-height: 46px; padding: 11px 16px; background: var(--surface); border: 1px solid var(--line-strong); border-radius: 7px; font-weight: 600; text-decoration: none; }
 .escalate { margin: 0 0 16px; }
 .handover .field { width: 100%; margin: 0 0 8px; }
 .undo button, .handover button { margin: 8px 0 0; }

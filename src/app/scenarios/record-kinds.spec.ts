@@ -21,6 +21,7 @@ import type { DigestRecord } from '../../on-call/acknowledgements/digest-groups.
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { IncidentRecord } from '../../on-call/escalation/incident-kind.ts';
 import type { GroupClocks } from '../../on-call/escalation/legacy/clock-kind.ts';
+import type { Reassignment } from '../../on-call/escalation/reassignment-kind.ts';
 import type { EscalationRequest } from '../../on-call/escalation/request-kind.ts';
 import type { Override } from '../../on-call/schedules/override-kind.ts';
 import { NotifierAdapter } from '../../receivers/notifier-adapter.ts';
@@ -103,6 +104,20 @@ const SAMPLES: Readonly<Record<string, object>> = {
     by: 'Zoë',
     atMs: END_MS - 5 * 86_400_000,
   } satisfies EscalationRequest,
+  reassignment: {
+    fingerprint: '00000000000000ff',
+    firedBeforeMs: NOW_MS,
+    acknowledgements: [],
+    digest: '5f0d4c559d0e3f6a',
+    by: 'Zoë',
+    atMs: END_MS - 31 * 86_400_000,
+    target: 'team:数据库',
+    note: '主从延迟',
+    isHome: false,
+    hasReturned: true,
+    changedAtMs: NOW_MS,
+    clockId: '10.0.0.2:9094',
+  } satisfies Reassignment,
   incident: {
     key: '7seZKI1lTDTrLKx2',
     version: END_MS - 5 * 86_400_000 + 1,

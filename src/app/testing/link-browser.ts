@@ -35,6 +35,14 @@ export class LinkBrowser {
     this.html = page.toString();
   }
 
+  /** Follows the link with this text. */
+  async follow(text: string): Promise<void> {
+    const query = new RegExp(`href="(\\?[^"]*)">${text}<`).exec(this.html)?.[1];
+    if (query === undefined) throw new Error(`the page has no link to ${text}`);
+    this.#location = this.#location.replace(/\?.*|$/, query.replaceAll('&amp;', '&'));
+    await this.load();
+  }
+
   selectAll(): void {
     this.html = this.html.replaceAll(
       /(form="acknowledge" name="alert" value="\w+")>/g,
@@ -54,6 +62,8 @@ export class LinkBrowser {
         ? /"hidden" name="alert" value="(\w+)"/g
         : /name="alert" value="(\w+)" checked/g;
     for (const [, value = ''] of this.html.matchAll(inputs)) fields.push(['alert', value]);
+    const [, to] = /name="to" value="([^"]*)/.exec(this.html) ?? [];
+    if (to !== undefined) fields.push(['to', to]);
     const body = new URLSearchParams([
       ...fields,
       ['by', this.#user],

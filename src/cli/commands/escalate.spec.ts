@@ -39,6 +39,23 @@ describe('tocsin escalate', () => {
     });
   });
 
+  it('reassigns with a note, and succeeds without a request when it is repeated', async () => {
+    const to = { kind: 'team', name: 'db' } as const;
+    expect(await escalate({ to }, '--to=db', '--note=lag')).toMatchObject({
+      out: 'Reassigned 1 alert to director.\n',
+      confirmed: [{ ...confirmed[0], to: 'db', note: 'lag' }],
+    });
+    expect(await escalate({ to, obstacle: 'current', recipients: [] }, '--to=db')).toMatchObject({
+      code: 0,
+      out: 'nothing to reassign: db already has the alerts\n',
+      confirmed: [],
+    });
+  });
+
+  it('does not escalate to the next step if the server ignores --to', async () => {
+    expect(await escalate({}, '--to=db')).toMatchObject({ code: 1, confirmed: [] });
+  });
+
   it.each<[string, Partial<EscalationPreview>, string]>([
     ['escalated', { requested: [{ receiver: 'lead' }] }, 'Already escalated to lead.'],
     [

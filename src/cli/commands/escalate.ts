@@ -1,5 +1,6 @@
 import { CodedError } from '../../base/errors.ts';
 import { type EscalationPreview, MAX_ESCALATED_ALERTS } from '../../contract/incident-actions.ts';
+import { obstacleText } from '../../contract/reassignments.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
@@ -10,9 +11,9 @@ import { pluralize, printable } from '../text.ts';
 const PATH = '/api/ext/v1/escalations';
 
 export const escalate = defineCommand({
-  summary: 'Notify the next escalation step of firing alerts now.',
+  summary: 'Notify the next escalation step of firing alerts now, or reassign them.',
   description:
-    'If the alerts are acknowledged, or a user has already escalated them, prints the effect and fails until you confirm it with --preview. Repeating a command therefore does not advance a second step.',
+    'If the alerts are acknowledged, or a user has already escalated or reassigned them, prints the effect and fails until you confirm it with --preview. Repeating a command therefore does not advance a second step.',
   args: [
     {
       syntax: '<matcher...>',
@@ -24,6 +25,11 @@ export const escalate = defineCommand({
       valueName: 'name',
       description: 'Requester, whose own steps are skipped. Defaults to the current OS user.',
     },
+    to: {
+      valueName: 'name',
+      description: 'Reassign the alerts to this schedule or person instead of the next step.',
+    },
+    note: { valueName: 'text', description: 'With --to: a note for the page.' },
     'dry-run': { description: 'Only print the effect, and a preview ID on the last line.' },
     preview: {
       valueName: 'id',
@@ -31,9 +37,16 @@ export const escalate = defineCommand({
     },
     ...CLIENT_FLAGS,
   },
-  examples: ['tocsin escalate DiskFull instance=db-1', 'tocsin escalate DiskFull --dry-run'],
+  examples: [
+    'tocsin escalate DiskFull instance=db-1',
+    'tocsin escalate DiskFull --dry-run',
+    "tocsin escalate DiskFull --to=db --note='Replica lag'",
+  ],
   run: async (flags, args, context) => {
     if (args.length === 0) throw new UsageError('specify an alert name or matchers');
+    const { to, note } = flags;
+    if (note !== undefined && to === undefined) throw new UsageError('--note requires --to');
+    const verb = to === undefined ? 'Escalated' : 'Reassigned';
     const isDryRun = flags['dry-run'];
     const filters = alertFilters(args);
     const output = await withClient(flags, context, async (client) => {
@@ -45,18 +58,28 @@ export const escalate = defineCommand({
         );
       const by = flags.by ?? currentUser();
       const confirm = (preview: string): Promise<unknown> =>
-        client.request('POST', PATH, { alerts, preview, by });
+        client.request('POST', PATH, { alerts, preview, by, to, note });
       if (flags.preview !== undefined && !isDryRun) {
         await confirm(flags.preview);
-        return 'Escalated as previewed.\n';
+        return `${verb} as previewed.\n`;
       }
       const preview = expectObject<EscalationPreview>(
         await client.request('POST', `${PATH}/preview`, {
           alerts,
           by,
+          to,
         }),
         'recipients',
       );
+      // COMPAT(0.13.0): it ignores `to`, and previews the next step.
+      if (to !== undefined && preview.to === undefined)
+        throw new CodedError('conflict', 'not reassigned: this server does not support --to');
+      if (preview.to !== undefined && preview.obstacle !== undefined) {
+        const text = printable(obstacleText(preview.obstacle, preview.to));
+        // The user may be repeating a command that has succeeded.
+        if (preview.obstacle === 'current' && !isDryRun) return `${text}\n`;
+        throw new CodedError('conflict', text);
+      }
       if (preview.recipients.length === 0)
         throw new CodedError(
           'conflict',
@@ -64,7 +87,11 @@ export const escalate = defineCommand({
         );
       if (isDryRun) return `${formatPreview(preview)}${preview.id}\n`;
       // The user may be retrying after a lost response, or be unaware that a colleague has responded.
-      if (preview.requested.length > 0 || preview.acknowledgements.length > 0) {
+      if (
+        preview.requested.length > 0 ||
+        preview.acknowledgements.length > 0 ||
+        preview.reassigned !== undefined
+      ) {
         context.io.out(formatPreview(preview));
         throw new CodedError(
           'conflict',
@@ -72,7 +99,7 @@ export const escalate = defineCommand({
         );
       }
       await confirm(preview.id);
-      return `Escalated ${formatStep(preview)}.\n`;
+      return `${verb} ${formatStep(preview)}.\n`;
     });
     context.io.out(output);
     return 0;
@@ -89,9 +116,15 @@ function namesOf(recipients: EscalationPreview['recipients']): string {
 
 function formatPreview(preview: EscalationPreview): string {
   const { otherAlerts: redirected = 0, restarted = [] } = preview;
+  const { to, reassigned } = preview;
   const lines = [
+    reassigned === undefined
+      ? []
+      : printable(
+          `Already reassigned to ${reassigned.to.name} by ${reassigned.by}${reassigned.hasReturned ? ', and returned' : ''}.`,
+        ),
     ...preview.requested.map((each) => `Already escalated to ${printable(recipientName(each))}.`),
-    `Would escalate ${formatStep(preview)}.`,
+    `Would ${to === undefined ? 'escalate' : 'reassign'} ${formatStep(preview)}.`,
     ...preview.acknowledgements.map(({ by, otherAlerts }) => {
       const others =
         otherAlerts === 0 ? '' : `, which also covers ${pluralize(otherAlerts, 'other alert')}`;

@@ -191,7 +191,7 @@ function formatEvent(event: TimelineEvent): string {
     case 'deduplicated':
       return `not sent to ${recipient}: ${formatPreviousFiring(event)}`;
     case 'escalated':
-      return formatEscalation(event, recipient) + user;
+      return formatEscalation(event, recipient) + user + suffix;
     case 'handover':
       return `${recipient}: ${formatHandover(event)}`;
     case 'acknowledged':
@@ -210,7 +210,8 @@ function formatEvent(event: TimelineEvent): string {
 }
 
 function formatEscalation(event: TimelineEvent, recipient: string): string {
-  const { escalation } = event;
+  const { escalation, reassignedTo } = event;
+  if (reassignedTo !== undefined) return `reassigned to ${recipient}`;
   if (escalation === undefined) return `escalated to ${recipient}`;
   return isFallback(event)
     ? `escalated to the fallback integrations of ${recipient}: ${formatCondition(escalation)}`

@@ -19,7 +19,15 @@ export function withActions(
     .filter(({ action }) => action === 'alert escalated')
     .flatMap(({ at, by, after }) =>
       (after?.recipients ?? []).map(
-        (each) => ({ kind: 'escalated', at, by: after?.by ?? by, ...each }) as const,
+        (each) =>
+          ({
+            kind: 'escalated',
+            at,
+            by: after?.by ?? by,
+            ...each,
+            ...(after?.to && { reassignedTo: after.to }),
+            ...(after?.comment !== undefined && { comment: after.comment }),
+          }) as const,
       ),
     );
   const requested = new Set(requests.map(recipientKey));

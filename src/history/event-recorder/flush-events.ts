@@ -40,7 +40,9 @@ export class FlushEvents {
 
   /** Records the events of a completed flush. */
   record(flush: Flush, report: FlushReport): void {
-    const route = this.#routes.get(flush.route.id);
+    const { id } = flush.route;
+    // The routes of a reassignment are added later.
+    const route = this.#routes.get(id) ?? this.#deps.routes.findLast((each) => each.id === id);
     if (route === undefined) return;
     const { record } = this.#deps;
     const group = { route, labels: flush.groupLabels };

@@ -136,7 +136,7 @@ export class AlertFacts {
           sender: evidence.sender,
           callId: evidence.call?.id,
           isOmitted: evidence.isOmitted(labels),
-          isEscalation: route.isEscalation,
+          isEscalation: route.origin !== undefined,
         };
         return [
           { kind: 'logged', receiver, integration, index, status, ...request, ...times } as const,
@@ -150,7 +150,7 @@ export class AlertFacts {
     const { tree, all } = this.groups.current.routes;
     const matched = tree.match(labels);
     const escalations = all.filter(
-      ({ source }) => source !== undefined && matched.includes(source),
+      ({ origin }) => origin !== undefined && matched.includes(origin),
     );
     return [...matched, ...escalations];
   }

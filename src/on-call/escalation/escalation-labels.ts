@@ -17,3 +17,22 @@ export function withEscalationLabels(
     follow_up_of: from,
   });
 }
+
+/** How a chain got its alerts from the team or person `from`. Without `by`, they have returned because nobody responded. */
+export interface ChainChange {
+  readonly from: string;
+  readonly by?: string;
+  readonly note?: string;
+}
+
+export function withReassignmentLabels(labels: Pairs, { from, by, note }: ChainChange): Pairs {
+  const suffix = note ? `: ${inertName(note)}` : '';
+  return Pairs.of({
+    ...labels.toRecord(),
+    follow_up:
+      by === undefined
+        ? 'returned without an acknowledgement'
+        : `reassigned by ${inertName(by)}${suffix}`,
+    follow_up_of: from,
+  });
+}

@@ -9,12 +9,18 @@ import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { isOfFiring, scopeOf } from '../acknowledgements/coverage.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { stepIdOf } from './chain.ts';
+import type { Reassignment } from './reassignment-kind.ts';
+import { Reassignments } from './reassignments.ts';
 import { ESCALATION_REQUEST_KIND, type EscalationRequest, requestKey } from './request-kind.ts';
 
 export interface AlertStep {
   readonly alert: Alert;
   /** An escalation route. */
   readonly route: Route;
+}
+
+export interface ReassignedAlert extends Pick<Reassignment, 'isHome'> {
+  readonly alert: Alert;
 }
 
 /** The replicated requests to escalate now. Outlives reloads. */
@@ -26,14 +32,16 @@ export class EscalationRequests {
 
   constructor(
     records: Records,
+    private readonly reassignments: Reassignments,
     private readonly acknowledgements: Acknowledgements,
     private readonly clock: Clock,
   ) {
     this.#records = records.collection(ESCALATION_REQUEST_KIND);
     this.#records.onMerge(() => this.#notify());
+    reassignments.onChange(() => this.#notify());
   }
 
-  /** Increases when any replica has saved a request. */
+  /** Increases when any replica has saved a request or a reassignment. */
   get revision(): number {
     return this.#revision;
   }
@@ -42,7 +50,7 @@ export class EscalationRequests {
     return this.#records.size === 0;
   }
 
-  /** Calls `listener` when any replica has saved a request. */
+  /** Calls `listener` when `revision` increases. */
   onChange(listener: () => void): void {
     this.#listener = listener;
   }
@@ -55,7 +63,7 @@ export class EscalationRequests {
 
   isDue(step: AlertStep): boolean {
     const request = this.find(step);
-    if (request === undefined) return false;
+    if (request === undefined || request.atMs <= this.#reassignedAtMs(step.alert)) return false;
     return this.acknowledgementsOf(step.alert).every(
       (each) => request.acknowledgements.includes(each.id) && !isInEffect(each, this.clock.now()),
     );
@@ -71,7 +79,8 @@ export class EscalationRequests {
 
   /** Who ended the acknowledgement by escalating one of its alerts. A request also lists those that had ended earlier. */
   requesterOf({ id, endedAtMs = -Infinity }: Acknowledgement): string | undefined {
-    for (const { acknowledgements, atMs, by } of this.#records.values())
+    const requests = [...this.#records.values(), ...this.reassignments.values()];
+    for (const { acknowledgements, atMs, by } of requests)
       if (acknowledgements.includes(id) && atMs <= endedAtMs + TIME_TOLERANCE_MS) return by;
     return undefined;
   }
@@ -89,20 +98,49 @@ export class EscalationRequests {
   ): Promise<void> {
     const nowMs = this.clock.now();
     const requests = steps.map(({ alert, route }): EscalationRequest => {
-      const { fingerprint } = alert.labels;
       const step = stepIdOf(route);
-      const previousMs = this.#records.get(requestKey(fingerprint, step))?.atMs ?? 0;
-      return {
-        fingerprint,
-        step,
-        firedBeforeMs: scopeOf([alert], nowMs, 0).firedBeforeMs,
-        acknowledgements: this.acknowledgementsOf(alert).map(({ id }) => id),
-        ...details,
-        atMs: Math.max(Math.floor(nowMs), previousMs + 1),
-      };
+      const previousMs = this.#records.get(requestKey(alert.labels.fingerprint, step))?.atMs ?? 0;
+      return { ...this.#fieldsOf(alert, nowMs, previousMs), step, ...details };
     });
     await this.#records.save(requests, nowMs);
     this.#notify();
+  }
+
+  /** Also cancels the alerts' earlier requests. */
+  reassign(
+    alerts: readonly ReassignedAlert[],
+    details: Pick<Reassignment, 'digest' | 'by' | 'target' | 'note'>,
+  ): Promise<void> {
+    const nowMs = this.clock.now();
+    return this.reassignments.save(
+      alerts.map(({ alert, isHome }) => {
+        const previousMs = this.reassignments.naming(alert.labels).at(-1)?.atMs ?? 0;
+        return {
+          ...this.#fieldsOf(alert, nowMs, previousMs),
+          ...details,
+          isHome,
+          hasReturned: isHome,
+        };
+      }),
+    );
+  }
+
+  /** The request follows `previousMs` and the alert's reassignment, even if the clocks that wrote them are ahead. */
+  #fieldsOf(
+    alert: Alert,
+    nowMs: number,
+    previousMs: number,
+  ): Omit<EscalationRequest, 'step' | 'digest' | 'by'> {
+    return {
+      fingerprint: alert.labels.fingerprint,
+      firedBeforeMs: scopeOf([alert], nowMs, 0).firedBeforeMs,
+      acknowledgements: this.acknowledgementsOf(alert).map(({ id }) => id),
+      atMs: Math.max(Math.floor(nowMs), previousMs + 1, this.#reassignedAtMs(alert) + 1),
+    };
+  }
+
+  #reassignedAtMs(alert: Alert): number {
+    return this.reassignments.currentOf(alert)?.atMs ?? 0;
   }
 
   #notify(): void {

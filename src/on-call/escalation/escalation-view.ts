@@ -8,18 +8,26 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { advance, type PendingStep } from './advance.ts';
-import { isSkippedWhenMuted, type Link, type Step } from './chain.ts';
+import { type Chain, isSkippedWhenMuted, type Link, type Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import type { DueTime } from './due-time.ts';
+import type { ChainChange } from './escalation-labels.ts';
 import { arrivalOf, type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
 import type { Incidents } from './incidents.ts';
 import { arrivalsAt, type LiveIncident } from './live-incident.ts';
 import { isSkipped, notifiesAuthor } from './requester.ts';
 import { type FiringAlert, isStepMuted, situationOf } from './read-situation.ts';
+import type { Reassignment } from './reassignment-kind.ts';
+import { parseTarget, type Targets } from './targets.ts';
 
 export interface UpcomingEscalation extends DueTime {
   readonly rule: EscalationRule;
   readonly alerts: number;
+}
+
+interface AlertRecord {
+  readonly alert: Alert;
+  readonly record: Reassignment;
 }
 
 /** The dry runs of one request. The groups of an incident's steps share one. */
@@ -39,6 +47,43 @@ export class EscalationView {
 
   get rules(): EscalationRules {
     return this.#deps.chains.rules;
+  }
+
+  get targets(): Targets {
+    return this.#deps.targets;
+  }
+
+  /** The latest reassignment of any of the alerts' current firings. */
+  lastReassignmentOf(alerts: Iterable<Alert>): Reassignment | undefined {
+    const { reassignments } = this.#deps;
+    return this.#latest(alerts, (alert) => reassignments.currentOf(alert))?.record;
+  }
+
+  canReassign(route: Route): boolean {
+    return this.#deps.chains.find(route) !== undefined && !this.targets.isEmpty;
+  }
+
+  /** Whether a reassignment has given the alert to another chain than the route's. */
+  isElsewhere(route: Route, alert: Alert): boolean {
+    const { chains, reassignments } = this.#deps;
+    const escalates = route.origin !== undefined || chains.find(route) !== undefined;
+    return escalates && reassignments.isElsewhere(route, alert);
+  }
+
+  /**
+   * Returns a lookup of the steps that reassigning an alert pages immediately. They are empty for an alert without
+   * escalation. Only the routes of the alert's own team can have groups.
+   */
+  firstStepsOf(target: string): (alert: Alert) => readonly Route[] {
+    const { chains } = this.#deps;
+    const previews = new Map<Route, Chain | undefined>();
+    return (alert) => {
+      const origin = chains.originOf(alert.labels);
+      if (origin === undefined) return [];
+      if (!previews.has(origin)) previews.set(origin, chains.preview(origin, target));
+      const first = previews.get(origin)?.[0];
+      return first === undefined ? [] : this.#sentWith(first, alert);
+    };
   }
 
   /**
@@ -119,6 +164,10 @@ export class EscalationView {
   /** The route, and the steps that follow it with `after: 0s`. */
   sentWith(route: Route, alert: Pick<Alert, 'labels'>): readonly Route[] {
     const step = this.#deps.chains.find(route)?.step;
+    return step === undefined ? [route] : this.#sentWith(step, alert);
+  }
+
+  #sentWith(step: Step, alert: Pick<Alert, 'labels'>): readonly Route[] {
     const following = (from: Step): readonly Step[] =>
       linksOf(from, alert)
         .filter(({ rule }) => rule.afterMs === 0)
@@ -126,7 +175,7 @@ export class EscalationView {
           if (!this.#isMuted(to)) return [to, ...following(to)];
           return isSkippedWhenMuted(to) ? following(to) : [];
         });
-    return [...new Set([route, ...(step ? following(step) : []).map((each) => each.route)])];
+    return [...new Set([step, ...following(step)].map(({ route }) => route))];
   }
 
   /** Whether the route's current recipient is the user `by`. */
@@ -134,10 +183,32 @@ export class EscalationView {
     return notifiesAuthor(route, by, this.#deps);
   }
 
-  /** Why a later step was last reached. Undefined for other groups. */
+  /** Why a later step or a target was last reached. Undefined for the groups of the tree. */
   causeOf(group: AggregationGroup): EscalationCause | undefined {
-    const step = group.route.isEscalation ? this.#deps.chains.find(group.route)?.step : undefined;
-    return step && causeOf(step, this.#incidents.factsOf(group));
+    const { origin, reassignedTo } = group.route;
+    const step = origin && this.#deps.chains.find(group.route)?.step;
+    if (origin === undefined || step === undefined) return undefined;
+    const own = causeOf(step, this.#incidents.factsOf(group));
+    if (reassignedTo === undefined || (own !== undefined && isEscalated(own))) return own;
+    const requestedBy = this.#lastGiven(group)?.record.by;
+    const cause = { from: origin.options.receiver, unless: 'acknowledged', afterMs: 0 } as const;
+    return requestedBy === undefined ? cause : { ...cause, requestedBy };
+  }
+
+  /** Undefined unless a reassignment has given one of the group's alerts to its chain, or has returned one. */
+  lastChangeOf(group: AggregationGroup): ChainChange | undefined {
+    const { reassignments, chains } = this.#deps;
+    const given = chains.find(group.route) && this.#lastGiven(group);
+    if (given === undefined) return undefined;
+    const { target, by, note, hasReturned, isHome } = given.record;
+    if (hasReturned && !isHome) return { from: parseTarget(target).name };
+    const team = (group.route.origin ?? group.route).options.receiver;
+    const previous = reassignments.allOf(given.alert).at(-2);
+    return {
+      from: previous?.hasReturned === false ? parseTarget(previous.target).name : team,
+      by,
+      note,
+    };
   }
 
   /** See `FlushStep.awaitsTurn`. */
@@ -152,7 +223,7 @@ export class EscalationView {
     };
   }
 
-  /** Whether the route's recipient has escalated the alert to a later step. */
+  /** Whether the route's recipient has escalated the alert to a later step, or another chain has it. */
   isSkipped(route: Route, alert: Alert): boolean {
     const step = this.#deps.chains.find(route)?.step;
     return step !== undefined && isSkipped(step, alert, this.#deps);
@@ -163,6 +234,23 @@ export class EscalationView {
     const incident = this.#incidents.existing(group);
     const timers = incident?.facts.get(incident.chain[0].id)?.timers;
     return timers?.get(UNANSWERED_TIMER)?.sinceMs ?? Infinity;
+  }
+
+  #lastGiven(group: AggregationGroup): AlertRecord | undefined {
+    const { reassignments } = this.#deps;
+    return this.#latest(group.alerts(), (alert) => reassignments.givingTo(group.route, alert));
+  }
+
+  #latest(
+    alerts: Iterable<Alert>,
+    recordOf: (alert: Alert) => Reassignment | undefined,
+  ): AlertRecord | undefined {
+    let last: AlertRecord | undefined;
+    for (const alert of this.#deps.reassignments.isEmpty ? [] : alerts) {
+      const record = recordOf(alert);
+      if (record && record.atMs > (last?.record.atMs ?? 0)) last = { alert, record };
+    }
+    return last;
   }
 
   *#pending(incident: LiveIncident): Steps<readonly PendingStep<FiringAlert>[]> {

@@ -8,6 +8,7 @@ import { EscalationRequests } from './escalation-requests.ts';
 import { EscalatorBuilder } from './escalator-builder.ts';
 import { IncidentRecords } from './incident-records.ts';
 import { LegacyClocks } from './legacy/legacy-clocks.ts';
+import { Reassignments } from './reassignments.ts';
 
 /** Escalates incidents that are not acknowledged or not delivered in time. */
 @Module({
@@ -18,7 +19,7 @@ import { LegacyClocks } from './legacy/legacy-clocks.ts';
     CompletenessModule,
     RecordsModule,
   ],
-  providers: [IncidentRecords, LegacyClocks, EscalatorBuilder, EscalationRequests],
-  exports: [IncidentRecords, EscalatorBuilder, EscalationRequests],
+  providers: [IncidentRecords, LegacyClocks, EscalatorBuilder, EscalationRequests, Reassignments],
+  exports: [IncidentRecords, EscalatorBuilder, EscalationRequests, Reassignments],
 })
 export class EscalationModule {}

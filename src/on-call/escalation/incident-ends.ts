@@ -12,8 +12,8 @@ const ARRIVAL_BYTES = 70;
 /** How long the stored fingerprints are cached, so that one pass over the records reads the store once. */
 const READING_LIFETIME_MS = 1000;
 
-/** An incident has ended once none of its recorded alerts is stored. Steps may still be owed a stored resolution. */
-export class IncidentEnds implements EndedRule<IncidentRecord> {
+/** Looks up alerts for a pass over the records that name them. */
+export class StoredAlerts {
   readonly #store: Pick<AlertStore, 'values'>;
   readonly #completeness: Pick<StateCompleteness, 'defersToOwner'>;
   readonly #clock: Pick<Clock, 'monotonic'>;
@@ -29,11 +29,23 @@ export class IncidentEnds implements EndedRule<IncidentRecord> {
     this.#clock = clock;
   }
 
+  /** True for every alert while another process owns the data directory. */
+  mayHave(fingerprint: string): boolean {
+    if (this.#completeness.defersToOwner) return true;
+    const atMs = this.#clock.monotonic();
+    if (this.#reading === undefined || atMs - this.#reading.atMs >= READING_LIFETIME_MS) {
+      const all = Array.from(this.#store.values(), ({ labels }) => labels.fingerprint);
+      this.#reading = { fingerprints: new Set(all), atMs };
+    }
+    return this.#reading.fingerprints.has(fingerprint);
+  }
+}
+
+/** An incident has ended once none of its recorded alerts is stored. Steps may still be owed a stored resolution. */
+export class IncidentEnds extends StoredAlerts implements EndedRule<IncidentRecord> {
   isEnded({ incident }: IncidentRecord): boolean {
-    if (this.#completeness.defersToOwner) return false;
-    const stored = this.#storedFingerprints();
     for (const { arrivals } of incident.values())
-      for (const fingerprint of arrivals.keys()) if (stored.has(fingerprint)) return false;
+      for (const fingerprint of arrivals.keys()) if (this.mayHave(fingerprint)) return false;
     return true;
   }
 
@@ -42,14 +54,5 @@ export class IncidentEnds implements EndedRule<IncidentRecord> {
     for (const { arrivals } of incident.values())
       bytes += STEP_BYTES + arrivals.size * ARRIVAL_BYTES;
     return bytes;
-  }
-
-  #storedFingerprints(): ReadonlySet<string> {
-    const atMs = this.#clock.monotonic();
-    if (this.#reading === undefined || atMs - this.#reading.atMs >= READING_LIFETIME_MS) {
-      const all = Array.from(this.#store.values(), ({ labels }) => labels.fingerprint);
-      this.#reading = { fingerprints: new Set(all), atMs };
-    }
-    return this.#reading.fingerprints;
   }
 }

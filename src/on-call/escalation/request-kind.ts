@@ -10,7 +10,7 @@ import { msToNs } from '../../state/records/records.ts';
 
 const RETENTION_MS = 5 * DAY_MS;
 
-const requestSchema = z.object({
+export const requestSchema = z.object({
   fingerprint: z.string(),
   /** The step ID, or the receiver of a follow-up. */
   step: z.string(),

@@ -15,9 +15,13 @@ export function notifiesAuthor(
   return person !== undefined && directory.isAuthor(person, by);
 }
 
-/** Whether the step's recipient has escalated the alert to a later step. Lasts until the alert is acknowledged again. */
+/**
+ * Whether another chain has the alert, or the step's recipient has escalated it to a later step. The latter lasts until the
+ * alert is acknowledged again.
+ */
 export function isSkipped(step: Step, alert: Alert, deps: EscalationDeps): boolean {
-  const { requests } = deps;
+  const { requests, reassignments } = deps;
+  if (reassignments.isElsewhere(step.route, alert)) return true;
   if (requests.isEmpty) return false;
   const isRequested = ({ route }: Step): boolean =>
     requests.isDue({ alert, route }) &&

@@ -115,11 +115,13 @@ export class StepGroups {
   }
 
   #dueTest(incident: LiveIncident, step: Step): (alert: Alert) => boolean {
-    const { acknowledgements, clock } = this.#deps;
+    const { acknowledgements, reassignments, clock } = this.#deps;
     const arrivalAtStep = arrivalsAt(incident, step, this.#deps);
     const nowMs = clock.now();
     return (alert) =>
-      arrivalAtStep(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
+      arrivalAtStep(alert) !== undefined &&
+      acknowledgements.of(alert, nowMs) === undefined &&
+      !reassignments.isElsewhere(step.route, alert);
   }
 
   /**

@@ -63,7 +63,7 @@ export class AcknowledgementEnds implements Reloadable<unknown> {
       this.acknowledgements.endedOf(alert, nowMs).some((each) => newlyEnded.has(each));
     dispatcher.flushEarly(
       (group) =>
-        onCall.restartsPaging(group.route.options.receiver, group.route.isEscalation) &&
+        onCall.restartsPaging(group.route.options.receiver, group.route.origin !== undefined) &&
         [...group.alerts()].some(isRestarted),
     );
     for (const each of newlyEnded) for (const listener of this.#listeners) listener(each);

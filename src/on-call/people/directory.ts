@@ -11,12 +11,21 @@ export interface DirectoryConfig {
 export class Directory {
   /** Sign-in names by person, in the order of `people`. */
   readonly users: ReadonlyMap<string, string>;
-  /** By receiver name. */
-  readonly steps: ReadonlyMap<string, ExpandedStep>;
+  readonly #steps: Map<string, ExpandedStep>;
 
   constructor({ receivers, extensions }: DirectoryConfig) {
     this.users = new Map(extensions?.people.map(({ name, user }) => [name, user]));
-    this.steps = new Map(receivers.flatMap(({ name, step }) => (step ? [[name, step]] : [])));
+    this.#steps = new Map(receivers.flatMap(({ name, step }) => (step ? [[name, step]] : [])));
+  }
+
+  /** By receiver name. */
+  get steps(): ReadonlyMap<string, ExpandedStep> {
+    return this.#steps;
+  }
+
+  /** For a step that is generated on demand. Its receiver is named like its ID. */
+  addStep(step: ExpandedStep): void {
+    this.#steps.set(step.id, step);
   }
 
   /** Users type their name, and Tocsin may append the channel, as in `alice (call)`. Not for authorization. */

@@ -9,7 +9,7 @@ import type { Person } from './schema.ts';
 /** Above the 30-second peer wait of three replicas, and below one minute. */
 const UNDELIVERED_AFTER_MS = 45_000;
 
-const UNDELIVERED: Omit<EscalationRule, 'receiver'> = {
+export const UNDELIVERED: Omit<EscalationRule, 'receiver'> = {
   unless: 'delivered',
   afterMs: UNDELIVERED_AFTER_MS,
   matchers: [],
@@ -158,9 +158,12 @@ function recipientOf(
  * A next step with conditions may not apply to an undelivered alert, so the fallback is notified as well. One that follows
  * sooner than an undelivered step is detected needs no second rule: its own delivery then decides.
  */
-function rulesTo(next: EscalationRule | undefined, fallback: string): readonly EscalationRule[] {
-  const toFallback = { ...UNDELIVERED, receiver: fallback };
-  if (next === undefined) return [toFallback];
+export function rulesTo(
+  next: EscalationRule | undefined,
+  fallback?: string,
+): readonly EscalationRule[] {
+  const toFallback = fallback === undefined ? [] : [{ ...UNDELIVERED, receiver: fallback }];
+  if (next === undefined) return toFallback;
   const rules: EscalationRule[] = [{ ...next, restartsAtHandover: true }];
   if (next.unless === 'acknowledged' && next.afterMs > UNDELIVERED_AFTER_MS)
     rules.push({ ...next, unless: 'delivered', afterMs: UNDELIVERED_AFTER_MS });
@@ -169,7 +172,7 @@ function rulesTo(next: EscalationRule | undefined, fallback: string): readonly E
       ({ length }) => length > 0,
     )
   )
-    rules.push(toFallback);
+    rules.push(...toFallback);
   return rules;
 }
 

@@ -2,7 +2,7 @@ import type { Pairs } from '../../labels/pairs.ts';
 
 /** Values by route and group labels. */
 export class GroupIndex<T> {
-  /** One map per route index, keyed by serialized group labels. */
+  /** One map per route index, keyed by serialized group labels. Grows when a route is derived later. */
   readonly #byRoute: Map<string, T>[];
   #size = 0;
 
@@ -37,6 +37,7 @@ export class GroupIndex<T> {
    */
   take(route: number, other: GroupIndex<T>, otherRoute: number): readonly T[] {
     const taken = other.#of(otherRoute);
+    this.#of(route);
     this.#byRoute[route] = taken;
     this.#size += taken.size;
     other.#byRoute[otherRoute] = new Map();
@@ -49,6 +50,7 @@ export class GroupIndex<T> {
   }
 
   #of(route: number): Map<string, T> {
+    while (this.#byRoute.length <= route) this.#byRoute.push(new Map());
     const values = this.#byRoute[route];
     if (values === undefined) throw new RangeError(`no route ${route}`);
     return values;

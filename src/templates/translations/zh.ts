@@ -85,6 +85,10 @@ function escalationReason(reason: string): string {
   return reason
     .replace(/^not acknowledged for (.+)/, '$1 内未确认')
     .replace(/^not delivered for (.+)/, '$1 内未送达')
+    .replace(/^returned without an acknowledgement$/, '无人确认，已退回')
+    .replace(/^reassigned by (.+?)(?:: (.+))?$/, (_all, by: string, note?: string) =>
+      note === undefined ? `${by} 转派` : `${by} 转派：${note}`,
+    )
     .replace(/^requested by (.+)/, '$1 手动升级');
 }
 

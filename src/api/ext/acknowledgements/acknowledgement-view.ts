@@ -8,6 +8,8 @@ import {
 import { isIncluded } from '../../../on-call/acknowledgements/coverage.ts';
 import { countIncluded, describeInclusions } from '../../../on-call/acknowledgements/inclusion.ts';
 import type { AcknowledgementView } from '../../../contract/acknowledgements.ts';
+import type { EscalationView } from '../../../on-call/escalation/escalation-view.ts';
+import { reassignedView } from '../../../explain/reassignments.ts';
 import { subjectFields } from '../../../explain/views.ts';
 
 const MAX_LISTED_ALERTS = 20;
@@ -15,6 +17,7 @@ const MAX_LISTED_ALERTS = 20;
 export function acknowledgementView(
   acknowledgement: Acknowledgement,
   covered: ReadonlyMap<string, readonly Alert[]>,
+  escalation: EscalationView | undefined,
   nowMs: number,
 ): AcknowledgementView {
   const { id, by, via, comment, atMs, untilMs, endedAtMs, alerts, original, updates } =
@@ -41,6 +44,7 @@ export function acknowledgementView(
       labels: alert.labels.toRecord(),
       ...subjectFields(alert),
       startsAt: toTimestamp(displayedStartOf(alert)),
+      ...reassignedView([alert], escalation),
       ...(isIncluded(acknowledgement, alert) && { included: true }),
     })),
   };

@@ -14,6 +14,7 @@ import { requestIdOf } from '../../../on-call/acknowledgements/repeated-request.
 import { IncidentAcknowledgements } from '../../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { coveredByRequest } from '../../../contract/answer-scope.ts';
 import { candidateReader } from '../../../explain/answer-candidates.ts';
+import { assigneeTest } from '../../../explain/reassignments.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
@@ -71,8 +72,9 @@ export class AcknowledgementsController {
     @Query({ schema: listQuery }) { state }: z.infer<typeof listQuery>,
   ): AcknowledgementsResponse {
     const covered = this.service.coveredAlerts();
+    const { escalation } = this.groups.current;
     const views = Array.from(this.acknowledgements.all, (each) =>
-      acknowledgementView(each, covered, this.clock.now()),
+      acknowledgementView(each, covered, escalation, this.clock.now()),
     );
     return {
       forMs: this.config.current.acknowledgeForMs,
@@ -114,6 +116,8 @@ export class AcknowledgementsController {
       throw ApiError.withCode(409, 'none of these alerts is firing').withReason({
         type: 'notFiring',
       });
+    // A reassignment gives no access to the alerts that follow.
+    if (body.includeNew === true) caller.checkAlerts(alerts);
     const inclusionsOf =
       body.includeNew === true
         ? this.incidents.planner({
@@ -200,17 +204,22 @@ export class AcknowledgementsController {
     const alert = covered.find(({ labels }) => labels.fingerprint === fingerprint);
     if (alert === undefined)
       throw ApiError.withCode(404, 'active acknowledgement of this alert not found');
-    caller.checkAlerts([alert]);
+    this.#checkResponder([alert], caller);
     const ended = await this.service.withdraw(id, covered.length > 1 ? alert : undefined);
     const split = ended.id === id ? {} : { splitId: ended.id };
     const before = { ...acknowledgementState(ended), ...split };
     await this.audit.record(caller, { action: 'acknowledgement withdrawn', target: id, before });
   }
 
+  #checkResponder(alerts: readonly Alert[], caller: Caller): void {
+    const isAssignee = assigneeTest(caller.identity?.person, this.groups.current.escalation);
+    caller.checkAlerts(alerts.filter((each) => !isAssignee(each)));
+  }
+
   /** An extension also applies to future alerts. While no alert is firing, they decide for every change. */
   #authorize(id: string, caller: Caller, { isExtension }: { readonly isExtension: boolean }): void {
     const firing = this.service.coveredAlerts().get(id) ?? [];
-    caller.checkAlerts(firing);
+    this.#checkResponder(firing, caller);
     const acknowledgement = this.acknowledgements.get(id);
     if (acknowledgement === undefined || (!isExtension && firing.length > 0)) return;
     for (const each of openInclusions(acknowledgement, this.clock.now()))
@@ -226,7 +235,8 @@ export class AcknowledgementsController {
   /** Shows the current version, which may have included alerts since `saved`. */
   #view(saved: Acknowledgement): AcknowledgementView {
     const current = this.acknowledgements.get(saved.id) ?? saved;
-    return acknowledgementView(current, this.service.coveredAlerts(), this.clock.now());
+    const { escalation } = this.groups.current;
+    return acknowledgementView(current, this.service.coveredAlerts(), escalation, this.clock.now());
   }
 
   #selectAlerts({ alerts, group }: AcknowledgeRequest, caller: Caller): Selection {
@@ -234,16 +244,21 @@ export class AcknowledgementsController {
       throw invalid('body', 'expected either "alerts" or "group"');
     if (group !== undefined) return this.#alertsOfGroup(group, caller);
     const named = this.service.findAlerts(alerts ?? []);
-    caller.checkAlerts(named);
+    this.#checkResponder(named, caller);
     return { selected: named, allMuted: false };
   }
 
   #alertsOfGroup(id: string, caller: Caller): Selection {
     const groups = this.groups.current;
     const candidateOf = candidateReader(groups.routes, this.clock.now());
-    const firing = caller
-      .alertsInScope([...(groups.findById(id)?.group.alerts() ?? [])])
-      .flatMap((alert) => candidateOf(alert) ?? []);
+    const all = [...(groups.findById(id)?.group.alerts() ?? [])];
+    const isAssignee = assigneeTest(caller.identity?.person, groups.escalation);
+    const permitted = all.some(isAssignee)
+      ? all.filter(
+          (each) => isAssignee(each) || caller.permissions?.coversAlert(each.labels) !== false,
+        )
+      : caller.alertsInScope(all);
+    const firing = permitted.flatMap((alert) => candidateOf(alert) ?? []);
     const { covered, allMuted } = coveredByRequest(firing);
     return { selected: covered.map(({ alert }) => alert), allMuted };
   }

@@ -8,12 +8,19 @@ import {
   MAX_ESCALATED_ALERTS,
 } from '../../../contract/incident-actions.ts';
 import { MutedRoutes, mutesOf } from '../../../explain/alert-states.ts';
+import {
+  planReassignment,
+  reassignedView,
+  type ReassignmentPlan,
+} from '../../../explain/reassignments.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
+import type { GroupReader } from '../../../generation/group-reader.ts';
 import { compareFingerprints, type LabelSet } from '../../../labels/label-set.ts';
 import {
   type Acknowledgement,
   isInEffect,
 } from '../../../on-call/acknowledgements/acknowledgement.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
 import {
   type AlertStep,
@@ -25,6 +32,8 @@ import { digestOf, recipientsOf } from './previews.ts';
 
 interface Plan {
   readonly steps: readonly AlertStep[];
+  /** With one, `steps` are only those of the other alerts whose acknowledgement would end. */
+  readonly reassignment: ReassignmentPlan | undefined;
   /** The selected alerts that escalate, and all others whose acknowledgement would end. */
   readonly affected: readonly Alert[];
   /** The digests of the previews that list everyone whom the plan pages: its own, and one that also lists the requester's restart. */
@@ -49,6 +58,7 @@ export class EscalationPlanner {
   constructor(
     private readonly requests: EscalationRequests,
     private readonly coverage: AcknowledgementsService,
+    private readonly acknowledgements: Acknowledgements,
     private readonly groups: ActiveGroups,
     private readonly clock: Clock,
   ) {}
@@ -57,17 +67,22 @@ export class EscalationPlanner {
   escalationRoutes(alerts: readonly Alert[]): readonly Route[] {
     const { all, tree } = this.groups.current.routes;
     const matched = new Set(alerts.flatMap(({ labels }) => tree.match(labels)));
-    return all.filter(({ source }) => source !== undefined && matched.has(source));
+    return all.filter(({ origin }) => origin !== undefined && matched.has(origin));
   }
 
-  /** `by` is undefined if the requester is unknown. */
-  *plan(selected: readonly Alert[], by: string | undefined): Steps<Plan> {
+  /** `by` is undefined if the requester is unknown. With `to`, reassigns the alerts. @throws CodedError `not_found` */
+  *plan(selected: readonly Alert[], by: string | undefined, to?: string): Steps<Plan> {
     const nowMs = this.clock.now();
+    const groups = this.groups.current;
+    const source = { groups, acknowledgements: this.acknowledgements, nowMs };
+    const reassignment =
+      to === undefined ? undefined : yield* planReassignment(selected, { to, by }, source);
+    const routed = yield* this.#routed(selected);
     const own: RouteEffect[] = [];
-    yield* forEachInSteps(yield* this.#routed(selected), (each) =>
+    yield* forEachInSteps(reassignment ? [] : routed, (each) =>
       own.push(this.#escalated(each, by)),
     );
-    const alerts = escalatedAlerts(own);
+    const alerts = reassignment?.alerts.map(({ alert }) => alert) ?? escalatedAlerts(own);
     const labelSets = new Set(alerts.map(({ labels }) => labels));
     const all = [...new Set(alerts.flatMap((alert) => this.requests.acknowledgementsOf(alert)))];
     const active = all.filter((each) => isInEffect(each, nowMs));
@@ -81,7 +96,9 @@ export class EscalationPlanner {
     const redirected = yield* this.#redirect(others.filter(isRestarted), by);
     const effects = [...own.filter(({ alert }) => labelSets.has(alert.labels)), ...redirected];
     const steps = effects.flatMap(({ alert, next }) => next.map((route) => ({ alert, route })));
-    const due = new Set(steps.map(({ route }) => route));
+    const due = new Set(reassignment?.routes ?? steps.map(({ route }) => route));
+    // The recipients of a reassignment are only the target's.
+    const pagedBesides = reassignment ? steps.map(({ route }) => route) : [];
     const restarted = new Set<Route>();
     const withRequester = new Set<Route>();
     yield* forEachInSteps(effects, (each) => {
@@ -94,20 +111,21 @@ export class EscalationPlanner {
       alerts.some((alert) => this.requests.isDue({ alert, route })),
     );
     const recipientsAt = (routes: Iterable<Route>): EscalationPreview['recipients'] =>
-      recipientsOf([...new Set(routes)], this.groups.current, nowMs);
+      recipientsOf([...new Set(routes)], groups, nowMs);
     const recipients = recipientsAt(due);
     // Ended acknowledgements distinguish a restarted escalation from its previous run.
     const facts = [
       ...steps.map(({ alert, route }) => [alert.labels.fingerprint, route.options.receiver]),
       ...all.map((each) => [each.id, each.by]),
       ...recipients,
+      ...(reassignment ? alerts.map((alert) => reassignmentFact(alert, reassignment, groups)) : []),
     ];
     const digest = digestOf([...facts, ...recipientsAt(skipped)]);
     const preview = {
       id: `${Math.ceil(Math.max(nowMs, ...alerts.map(firingSinceOf)))}-${digest}`,
       alerts: alerts.map(({ labels }) => labels.fingerprint),
       recipients,
-      restarted: recipientsAt([...restarted].filter((route) => !due.has(route))),
+      restarted: recipientsAt([...pagedBesides, ...restarted].filter((route) => !due.has(route))),
       otherAlerts: escalatedAlerts(redirected).length,
       requested: recipientsAt(requested),
       acknowledgements: active.map((each) => ({
@@ -115,8 +133,20 @@ export class EscalationPlanner {
         by: each.by,
         otherAlerts: othersOf(each.id).length,
       })),
+      ...(reassignment && { to: reassignment.to }),
+      ...(reassignment?.obstacle && { obstacle: reassignment.obstacle }),
+      ...(routed.some(({ group }) => groups.escalation?.canReassign(group.route)) && {
+        canReassign: true as const,
+      }),
+      ...reassignedView(selected, groups.escalation),
     };
-    return { steps, affected: [...alerts, ...others], digests: [digest, digestOf(facts)], preview };
+    return {
+      steps,
+      reassignment,
+      affected: [...alerts, ...others],
+      digests: [digest, digestOf(facts)],
+      preview,
+    };
   }
 
   *#routed(alerts: readonly Alert[]): Steps<readonly RoutedAlert[]> {
@@ -128,7 +158,11 @@ export class EscalationPlanner {
       if (isResolvedAt(alert, nowMs)) return;
       if (mutesOf(alert.labels, groups.routes, mutedRoutes, nowMs).length > 0) return;
       for (const { group } of groups.of(alert.labels))
-        if (!group.route.isEscalation && !mutedRoutes.of(group.route))
+        if (
+          !group.route.isEscalation &&
+          !mutedRoutes.of(group.route) &&
+          groups.escalation?.isElsewhere(group.route, alert) !== true
+        )
           routed.push({ alert, group });
     });
     return routed;
@@ -168,6 +202,12 @@ export class EscalationPlanner {
     const first = escalation.sentWith(group.route, alert);
     return next.length === 0 ? first : first.filter((route) => !escalation.notifies(route, by));
   }
+}
+
+/** Includes the previous reassignment, so that a preview is outdated once a colleague has acted. */
+function reassignmentFact(alert: Alert, { to }: ReassignmentPlan, groups: GroupReader): unknown {
+  const { atMs, hasReturned } = groups.escalation?.lastReassignmentOf([alert]) ?? {};
+  return [alert.labels.fingerprint, to, atMs, hasReturned];
 }
 
 function escalatedAlerts(effects: readonly RouteEffect[]): readonly Alert[] {

@@ -1,4 +1,4 @@
-import { Body, HttpCode, Post } from '@nestjs/common';
+import { Body, Get, HttpCode, Post } from '@nestjs/common';
 import type { Alert } from '../../../alerts/alert.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import {
@@ -9,59 +9,82 @@ import {
   type EscalationPreviewRequest,
   escalationPreviewSchema,
 } from '../../../contract/incident-actions.ts';
+import { type TargetsResponse, targetsResponseSchema } from '../../../contract/reassignments.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
+import { assigneeTest } from '../../../explain/reassignments.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
+import { invalid } from '../common/errors.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { EscalationsService } from './escalations.service.ts';
+
+const UNKNOWN_TARGET = 'No team or person has the name in `to`.';
 
 @ExtController('escalations')
 export class EscalationsController {
   constructor(
     private readonly service: EscalationsService,
     private readonly alerts: AlertLookup,
+    private readonly groups: ActiveGroups,
     private readonly slices: TimeSlices,
   ) {}
+
+  @Get('targets')
+  @Endpoint({
+    summary: 'List the teams and people that alerts can be reassigned to',
+    role: 'viewer',
+    response: targetsResponseSchema,
+  })
+  targets(): TargetsResponse {
+    return { targets: this.service.targets };
+  }
 
   @Post('preview')
   @HttpCode(200)
   @Endpoint({
-    summary: 'Preview the next escalation step of alerts',
+    summary: 'Preview the next escalation step of alerts, or their reassignment',
     role: 'viewer',
     bodyLimits: EXT_BODY,
     response: escalationPreviewSchema,
+    errors: { 404: UNKNOWN_TARGET },
   })
   async preview(
-    @Body({ schema: escalationPreviewRequest }) { alerts, by = '' }: EscalationPreviewRequest,
+    @Body({ schema: escalationPreviewRequest }) { alerts, by = '', to }: EscalationPreviewRequest,
     @CurrentCaller() caller: Caller,
   ): Promise<EscalationPreview> {
     const requester = caller.author(by.trim()) || caller.identity?.name;
-    return this.service.preview(await this.#find(alerts), requester);
+    return this.service.preview(await this.#find(alerts), requester, to);
   }
 
   @Post()
   @HttpCode(204)
   @Endpoint({
-    summary: 'Escalate alerts now',
+    summary: 'Escalate or reassign alerts now',
     description:
       'Idempotent. Notifies the steps and ends the acknowledgements that the preview lists.',
     role: 'responder',
     bodyLimits: EXT_BODY,
     errors: {
-      409: 'There is no next step, or the preview is outdated.',
+      404: UNKNOWN_TARGET,
+      409: 'There is nobody to notify, or the preview is outdated.',
     },
   })
   async escalate(
     @Body({ schema: escalateRequest }) body: EscalateRequest,
     @CurrentCaller() caller: Caller,
   ): Promise<void> {
+    const { preview, to, note } = body;
+    if (note !== undefined && to === undefined) throw invalid('body', '"note" requires "to"');
     const by = caller.requiredAuthor(body.by);
-    const authorize = (affected: readonly Alert[]): void => caller.checkAlerts(affected);
+    const isAssignee = assigneeTest(caller.identity?.person, this.groups.current.escalation);
+    const authorize = (affected: readonly Alert[]): void =>
+      caller.checkAlerts(affected.filter((each) => !isAssignee(each)));
     await this.service.escalate(
       await this.#find(body.alerts),
-      { preview: body.preview, by, allowsAnonymousPreview: true, authorize },
+      { preview, by, to, note, allowsAnonymousPreview: true, authorize },
       caller,
     );
   }

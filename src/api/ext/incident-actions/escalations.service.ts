@@ -5,6 +5,8 @@ import { Clock } from '../../../base/clock.ts';
 import { CodedError } from '../../../base/errors.ts';
 import { finish, TimeSlices } from '../../../base/time-slices.ts';
 import type { EscalationPreview } from '../../../contract/incident-actions.ts';
+import { obstacleText, type ReassignmentTarget } from '../../../contract/reassignments.ts';
+import type { ReassignmentPlan } from '../../../explain/reassignments.ts';
 import { isInEffect } from '../../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
@@ -12,6 +14,8 @@ import {
   type AlertStep,
   EscalationRequests,
 } from '../../../on-call/escalation/escalation-requests.ts';
+import { Reassignments } from '../../../on-call/escalation/reassignments.ts';
+import { targetId } from '../../../on-call/escalation/targets.ts';
 import type { Caller } from '../../access/caller.ts';
 import { acknowledgementState, Audit } from '../../audit/audit.ts';
 import { EscalationPlanner } from './escalation-planner.ts';
@@ -21,6 +25,9 @@ export interface Confirmation {
   /** The ID of the preview that the user saw. */
   readonly preview: string;
   readonly by: string;
+  /** The target of a reassignment, and its note. */
+  readonly to?: string | undefined;
+  readonly note?: string | undefined;
   /** Also accepts a preview that was requested without a name, and so may notify `by`. */
   readonly allowsAnonymousPreview?: boolean;
   /** Throws unless the client may act on all of the alerts. */
@@ -32,6 +39,7 @@ export interface Confirmation {
 export class EscalationsService {
   constructor(
     private readonly requests: EscalationRequests,
+    private readonly reassignments: Reassignments,
     private readonly acknowledgements: Acknowledgements,
     private readonly planner: EscalationPlanner,
     private readonly groups: ActiveGroups,
@@ -40,34 +48,42 @@ export class EscalationsService {
     private readonly slices: TimeSlices,
   ) {}
 
-  async preview(alerts: readonly Alert[], by?: string): Promise<EscalationPreview> {
-    return (await this.slices.run(this.planner.plan(alerts, by))).preview;
+  get targets(): readonly ReassignmentTarget[] {
+    return this.groups.current.escalation?.targets.list() ?? [];
   }
 
-  /** A retry has no effect. @throws CodedError `conflict` */
+  /** @throws CodedError `not_found` for an unknown target */
+  async preview(alerts: readonly Alert[], by?: string, to?: string): Promise<EscalationPreview> {
+    return (await this.slices.run(this.planner.plan(alerts, by, to))).preview;
+  }
+
+  /** A retry has no effect. @throws CodedError `conflict`, `not_found` */
   async escalate(
     alerts: readonly Alert[],
-    { preview, by, allowsAnonymousPreview = false, authorize }: Confirmation,
+    { preview, by, to, note = '', allowsAnonymousPreview = false, authorize }: Confirmation,
     caller: Caller,
   ): Promise<void> {
     const seen = parsePreviewId(alerts, preview);
     // Without a pause, so that nothing changes between the check and the request.
-    let plan = finish(this.planner.plan(seen.alerts, by));
+    let plan = finish(this.planner.plan(seen.alerts, by, to));
     if (!plan.digests.includes(seen.digest) && allowsAnonymousPreview)
-      plan = finish(this.planner.plan(seen.alerts, undefined));
+      plan = finish(this.planner.plan(seen.alerts, undefined, to));
     authorize(plan.affected);
-    if (plan.steps.length === 0 || !plan.digests.includes(seen.digest)) {
+    if (plan.preview.alerts.length === 0 || !plan.digests.includes(seen.digest)) {
       if (this.wasApplied(alerts, preview)) return;
       throw new CodedError(
         'conflict',
-        finish(this.planner.plan(alerts, by)).steps.length === 0
-          ? 'nothing to escalate: the alerts have resolved, are muted or have no next step that notifies somebody else'
-          : 'not escalated: the alerts or their next step changed after the preview; review it and try again',
+        conflictOf(finish(this.planner.plan(alerts, by, to)).preview),
       );
     }
+    const { reassignment } = plan;
+    const details = { digest: seen.digest, by };
     // Saved first: an acknowledgement that ends without the request would only restart at the first step.
-    await this.requests.save(plan.steps, { digest: seen.digest, by });
+    const reassigned =
+      reassignment && this.#reassign(reassignment, { ...details, note: note.trim() }, caller);
+    if (plan.steps.length > 0) await this.requests.save(plan.steps, details);
     await Promise.all([
+      reassigned,
       ...plan.preview.acknowledgements.map(({ id }) => this.#withdraw(id, by, caller)),
       this.#record(plan.steps, by, caller),
     ]);
@@ -78,12 +94,36 @@ export class EscalationsService {
     const seen = parsePreviewId(alerts, preview);
     const routes = this.planner.escalationRoutes(seen.alerts);
     const requests = seen.alerts
-      .flatMap((alert) => routes.flatMap((route) => this.requests.find({ alert, route }) ?? []))
+      .flatMap((alert) => [
+        ...routes.flatMap((route) => this.requests.find({ alert, route }) ?? []),
+        ...this.reassignments.allOf(alert),
+      ])
       .filter(({ digest }) => digest === seen.digest);
     const listed = requests
       .flatMap((each) => each.acknowledgements)
       .flatMap((id) => this.acknowledgements.get(id) ?? []);
     return requests.length > 0 && !listed.some((each) => isInEffect(each, this.clock.now()));
+  }
+
+  /** Takes effect before its first `await`. Writes one audit entry per alert, which its timeline reads. */
+  async #reassign(
+    { alerts, routes, to }: ReassignmentPlan,
+    { digest, by, note }: Record<'digest' | 'by' | 'note', string>,
+    caller: Caller,
+  ): Promise<void> {
+    const recipients = recipientsOf(routes, this.groups.current, this.clock.now());
+    const after = { by, recipients, to, ...(note !== '' && { comment: note }) };
+    await Promise.all([
+      this.requests.reassign(alerts, { digest, by, note, target: targetId(to) }),
+      ...alerts.map(({ alert: { labels } }) =>
+        this.audit.record(caller, {
+          action: 'alert escalated',
+          target: labels.fingerprint,
+          claimedUser: by,
+          after: { labels: labels.toRecord(), ...after },
+        }),
+      ),
+    ]);
   }
 
   async #withdraw(id: string, by: string, caller: Caller): Promise<void> {
@@ -118,6 +158,16 @@ export class EscalationsService {
     );
     await Promise.all(writes);
   }
+}
+
+function conflictOf({ alerts, to, obstacle }: EscalationPreview): string {
+  if (to !== undefined)
+    return obstacle === undefined
+      ? 'not reassigned: the alerts or the recipients changed after the preview; review it and try again'
+      : obstacleText(obstacle, to);
+  return alerts.length === 0
+    ? 'nothing to escalate: the alerts have resolved, are muted or have no next step that notifies somebody else'
+    : 'not escalated: the alerts or their next step changed after the preview; review it and try again';
 }
 
 /** Omits the alerts that have fired again since the preview. */

@@ -1,0 +1,138 @@
+import { Injectable } from '@nestjs/common';
+import { AlertStore } from '../../alerts/alert-store.ts';
+import { type Alert, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import { Clock } from '../../base/clock.ts';
+import { compareBytewise } from '../../base/compare.ts';
+import { textBytes } from '../../base/memory/heap-shares.ts';
+import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import type { RecordCollection } from '../../cluster/records/record-collection.ts';
+import { Records } from '../../cluster/records/records.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { Route } from '../../routing/tree/route.ts';
+import { StoredAlerts } from './incident-ends.ts';
+import { type Reassignment, REASSIGNMENT_KIND, reassignmentKey } from './reassignment-kind.ts';
+
+/** Estimated heap space of a record without its note. */
+const RECORD_BYTES = 700;
+const NONE: readonly Reassignment[] = [];
+
+type NewReassignment = Omit<Reassignment, 'changedAtMs' | 'clockId'>;
+
+/** The replicated reassignments, which decide whose chain pages for an alert. Outlives reloads. */
+@Injectable()
+export class Reassignments {
+  readonly #records: RecordCollection<Reassignment>;
+  readonly #listeners: (() => void)[] = [];
+  /** The keys by fingerprint. Records are restored and expire without an event, which changes the size. */
+  #index: { readonly keys: ReadonlyMap<string, string[]>; readonly size: number } | undefined;
+
+  constructor(
+    records: Records,
+    store: AlertStore,
+    completeness: StateCompleteness,
+    private readonly connection: ClusterConnection,
+    private readonly clock: Clock,
+  ) {
+    const stored = new StoredAlerts(store, completeness, clock);
+    this.#records = records.collection(REASSIGNMENT_KIND, {
+      isEnded: ({ fingerprint }) => !stored.mayHave(fingerprint),
+      bytesOf: ({ note }) => RECORD_BYTES + textBytes(note),
+    });
+    this.#records.onMerge(() => this.#notify());
+  }
+
+  get isEmpty(): boolean {
+    return this.#records.size === 0;
+  }
+
+  values(): Iterable<Reassignment> {
+    return this.#records.values();
+  }
+
+  /** Calls `listener` when any replica has reassigned or returned an alert. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** The last record for each of the alert's targets, including those of earlier firings. Oldest first. */
+  naming(labels: LabelSet): readonly Reassignment[] {
+    const keys = this.isEmpty ? undefined : this.#keys.get(labels.fingerprint);
+    if (keys === undefined) return NONE;
+    return keys
+      .flatMap((key) => this.#records.get(key) ?? [])
+      .sort((a, b) => a.atMs - b.atMs || compareBytewise(a.target, b.target));
+  }
+
+  /** Like `naming`, for the alert's current firing. */
+  allOf(alert: Alert): readonly Reassignment[] {
+    const all = this.naming(alert.labels);
+    return all === NONE
+      ? all
+      : all.filter((each) => hadBegunBy(firingOf(alert), each.firedBeforeMs));
+  }
+
+  currentOf(alert: Alert): Reassignment | undefined {
+    return this.allOf(alert).at(-1);
+  }
+
+  /** Whether another chain than the route's pages for the alert. */
+  isElsewhere({ reassignedTo }: Route, alert: Alert): boolean {
+    const current = this.currentOf(alert);
+    return reassignedTo !== (current?.hasReturned === false ? current.target : undefined);
+  }
+
+  /** The record that gave the alert to the route's chain, or returned it. */
+  givingTo(route: Route, alert: Alert): Reassignment | undefined {
+    const current = this.currentOf(alert);
+    return current && !this.isElsewhere(route, alert) ? current : undefined;
+  }
+
+  /** When the route's chain started over because it was given the alert, or -Infinity. */
+  restartedAtMs(route: Route, alert: Alert): number {
+    const record = this.givingTo(route, alert);
+    // Replicas can make the same change at slightly different times, and the later one must not page again.
+    return record === undefined ? -Infinity : this.changedAtMs(record) - TIME_TOLERANCE_MS;
+  }
+
+  /** Converts the record's time to this replica's clock. */
+  changedAtMs({ changedAtMs, clockId }: Reassignment): number {
+    return changedAtMs + (this.connection.cluster?.link.clocks.skewOfClockMs(clockId) ?? 0);
+  }
+
+  async save(records: readonly NewReassignment[]): Promise<void> {
+    const saved = this.#records.save(this.#stamped(records), this.clock.now());
+    this.#notify();
+    await saved;
+  }
+
+  /** Gives the alerts back to their own chains. */
+  markReturned(records: readonly Reassignment[]): void {
+    if (records.length === 0) return;
+    for (const each of this.#stamped(records))
+      this.#records.put({ ...each, hasReturned: true }, this.clock.now());
+    this.#notify();
+  }
+
+  #stamped(records: readonly NewReassignment[]): readonly Reassignment[] {
+    const changedAtMs = this.clock.now();
+    const clockId = this.connection.cluster?.link.clocks.ownId;
+    return records.map((each) => ({ ...each, changedAtMs, clockId }));
+  }
+
+  get #keys(): ReadonlyMap<string, readonly string[]> {
+    const { size } = this.#records;
+    if (this.#index?.size === size) return this.#index.keys;
+    const keys = new Map<string, string[]>();
+    for (const each of this.#records.values())
+      keys.set(each.fingerprint, [...(keys.get(each.fingerprint) ?? []), reassignmentKey(each)]);
+    this.#index = { keys, size };
+    return keys;
+  }
+
+  #notify(): void {
+    this.#index = undefined;
+    for (const listener of this.#listeners) listener();
+  }
+}

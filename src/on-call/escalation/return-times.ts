@@ -1,0 +1,48 @@
+// "Return": when a target's steps have run out or failed. Pure, like `advance`, whose result it reads.
+import { MINUTE_MS } from '../../base/duration.ts';
+import type { EscalationRule } from '../../notify/escalation-rule.ts';
+import { UNDELIVERED } from '../people/steps.ts';
+import type { Progress } from './advance.ts';
+import type { Step } from './chain.ts';
+import { dueTimeOf } from './due-time.ts';
+import { arrivalOf } from './incident.ts';
+import type { RuleAlert, Situation } from './situation.ts';
+
+/** How long the last step of a target has to acknowledge. */
+export const UNANSWERED: Omit<EscalationRule, 'receiver'> = {
+  ...UNDELIVERED,
+  unless: 'acknowledged',
+  afterMs: 10 * MINUTE_MS,
+};
+
+/** When each open alert that waits for no further step returns to its own chain, in wall-clock milliseconds. */
+export function returnTimes<A extends RuleAlert>(
+  chain: readonly Step[],
+  { incident, pending }: Progress<A>,
+  situation: Situation<A>,
+  isFallback: (step: Step) => boolean,
+): ReadonlyMap<A, number> {
+  const { resumed, isolation } = situation;
+  const escalating = new Set(pending.flatMap(({ alerts }) => alerts));
+  const timesMs = new Map<A, number>();
+  for (const alert of situation.alerts) {
+    if (alert.isAcknowledged || alert.isMuted || alert.awaitsResend || escalating.has(alert))
+      continue;
+    const reached = chain.flatMap((step) => {
+      const arrival = arrivalOf(incident.get(step.id), alert, situation.stateOf(step).gapEndedAtMs);
+      return arrival === undefined ? [] : { step, arrival };
+    });
+    // The furthest step decides, not the latest: "Escalate now" can overtake the timers.
+    const last = reached.findLast(({ step }) => !isFallback(step));
+    if (last === undefined || reached.some(({ arrival }) => arrival.kind === 'paused')) continue;
+    const { step, arrival } = last;
+    const from = situation.stateOf(step);
+    const rule = from.isDelivered(alert) ? UNANSWERED : UNDELIVERED;
+    // The fallback of a failed step gets its time to notify too.
+    const fallbackMs = rule === UNDELIVERED ? reached.map((each) => each.arrival.atMs) : [];
+    const sinceMs = Math.max(arrival.atMs, arrival.sinceMs, ...fallbackMs);
+    const arrivals = arrival.kind === 'running' ? [arrival] : [];
+    timesMs.set(alert, dueTimeOf({ rule, sinceMs, from, arrivals, resumed, isolation }).dueMs);
+  }
+  return timesMs;
+}
