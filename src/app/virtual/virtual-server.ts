@@ -2,12 +2,18 @@ import { AlertStore } from '../../alerts/alert-store.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { CodedError } from '../../base/errors.ts';
 import { Scheduler } from '../../base/scheduler.ts';
+import { finish } from '../../base/time-slices.ts';
 import type { VirtualClock } from '../../base/time/virtual-clock.ts';
 import { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
+import { obstacleText } from '../../contract/reassignments.ts';
+import { planReassignment } from '../../explain/reassignments.ts';
+import { ActiveGroups } from '../../generation/active-groups.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
+import { EscalationRequests } from '../../on-call/escalation/escalation-requests.ts';
+import { targetId } from '../../on-call/escalation/targets.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import type { OverrideDraft } from '../../on-call/schedules/override-edits.ts';
@@ -87,6 +93,26 @@ export class VirtualServer {
     const inclusionsOf = includeNew ? this.app.get(IncidentAcknowledgements).planner() : undefined;
     const request = { alerts, by, via: 'api', comment: '', forMs, inclusionsOf } as const;
     return this.#clock.complete(this.app.get(Acknowledgements).add(request, this.#clock.now()));
+  }
+
+  /** Also ends the alerts' acknowledgements. @throws CodedError if the target is unknown or cannot have them */
+  async reassign(selected: readonly Alert[], to: string, by: string): Promise<void> {
+    const acknowledgements = this.app.get(Acknowledgements);
+    const nowMs = this.#clock.now();
+    const source = { groups: this.app.get(ActiveGroups).current, acknowledgements, nowMs };
+    const plan = finish(planReassignment(selected, { to, by }, source));
+    if (plan.obstacle !== undefined)
+      throw new CodedError('conflict', obstacleText(plan.obstacle, plan.to));
+    const details = { target: targetId(plan.to), by, note: '', digest: '' };
+    const ending = new Set(
+      plan.alerts.flatMap(({ alert }) => [...acknowledgements.allOf(alert, nowMs)]),
+    );
+    await this.#clock.complete(
+      Promise.all([
+        this.app.get(EscalationRequests).reassign(plan.alerts, details),
+        ...Array.from(ending, ({ id }) => acknowledgements.withdraw(id, nowMs)),
+      ]),
+    );
   }
 
   /** Starts now. @throws CodedError if the silence is invalid */

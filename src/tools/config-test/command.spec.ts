@@ -195,6 +195,21 @@ describe('timeline', () => {
     ]);
   });
 
+  it('reassigns an alert, which returns if nobody acknowledges it', async () => {
+    const extensions = `
+people: [{ name: ann }, { name: ben }]
+contact_methods: [{ name: push, webhook_configs: [{ url: 'http://push.test/' }] }]
+receivers:
+  - { name: db-chat, escalation: { steps: [{ by: push, to: ann }] } }
+  - { name: ops, escalation: { steps: [{ by: push, to: ben }] } }`;
+    const events = 'events: [{ at: 0s, fire: [disk] }, { at: 2m, reassign: [disk], to: ops }]';
+    expect(await timeline(['until: 1h', `alerts: { ${DISK} }`, events], extensions)).toEqual([
+      'at: 30s, receiver: db-chat, member: ann, by: push, firing: [disk]',
+      'at: 2m, receiver: ops, member: ben, by: push, firing: [disk]',
+      'at: 12m, receiver: db-chat, member: ann, by: push, firing: [disk]',
+    ]);
+  });
+
   it('includes new alerts in an acknowledgement', async () => {
     const lines = [
       'until: 1h',

@@ -28,7 +28,7 @@ import type { ConfigTest, TestAlert, TestEvent } from './schema.ts';
 /** Prometheus's default `--rules.alert.resend-delay`. */
 const RESEND_INTERVAL_MS = 60_000;
 const LIMIT_CHECK_INTERVAL_MS = 600_000;
-/** The author of silences, acknowledgements and overrides. */
+/** The author of silences, acknowledgements, reassignments and overrides. */
 const USER = 'test';
 
 export interface ScenarioOptions {
@@ -136,6 +136,10 @@ export class Scenario {
         return;
       case 'acknowledge':
         return this.#acknowledge(event.alerts, event.forMs, event.includeNew);
+      case 'reassign': {
+        const alerts = event.alerts.map((name) => this.#requireFiring(name));
+        return this.#server.reassign(alerts, event.to, USER);
+      }
       case 'silence': {
         const matchers = event.matchers.map(({ operator, name, value }) => ({
           operator,

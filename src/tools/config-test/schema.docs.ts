@@ -22,6 +22,8 @@ const eventDocs: SectionDocs = {
     acknowledge: 'Names of firing alerts to acknowledge. `notice:NAME` confirms a shift check.',
     include_new:
       'With `acknowledge`: also [includes new alerts](../guides/acknowledgements.md#include-new-alerts) of the incident.',
+    reassign: 'Names of firing alerts to [reassign](incident-actions.md#reassign-an-incident).',
+    to: 'With `reassign`: the schedule or person.',
     silence: 'Matchers of a silence to create. Requires `for`.',
     override: {
       text: 'Puts a member of an [on-call schedule](schedules.md) on call. Requires `for`.',

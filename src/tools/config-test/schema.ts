@@ -60,6 +60,7 @@ type Action =
       readonly alerts: readonly string[];
       readonly forMs: number | undefined;
     }
+  | { readonly kind: 'reassign'; readonly alerts: readonly string[]; readonly to: string }
   | { readonly kind: 'silence'; readonly matchers: readonly Matcher[]; readonly forMs: number }
   | {
       readonly kind: 'override';
@@ -76,6 +77,7 @@ const ACTIONS = [
   'fire',
   'resolve',
   'acknowledge',
+  'reassign',
   'silence',
   'override',
   'fail',
@@ -179,6 +181,8 @@ const eventShape = (parser: MatcherParser) => ({
   resolve: names('alert'),
   acknowledge: names('alert'),
   include_new: bool(),
+  reassign: names('alert'),
+  to: nonEmptyText(),
   silence: matcherList(parser),
   override: object({ schedule: nonEmptyText(), member: nonEmptyText(), replaces: nonEmptyText() }),
   for: promDuration(),
@@ -196,6 +200,8 @@ function eventSchema(parser: MatcherParser): Schema<TestEvent> {
       throw new CodedError('invalid', `invalid event: expected one of ${ACTIONS.join(', ')}`);
     if (given.include_new !== undefined && kind !== 'acknowledge')
       report('invalid include_new: only acknowledge accepts it', { path: ['include_new'] });
+    if (given.to !== undefined && kind !== 'reassign')
+      report('invalid to: only reassign accepts it', { path: ['to'] });
     if (given.for !== undefined && !['silence', 'acknowledge', 'override'].includes(kind))
       report('invalid for: only silence, acknowledge and override have a duration', {
         path: ['for'],
@@ -216,6 +222,9 @@ function actionOf(kind: Action['kind'], given: GivenEvent, report: Report): Acti
         forMs: given.for,
         includeNew: given.include_new ?? false,
       };
+    case 'reassign':
+      if (given.to === undefined) report('missing to: expected a schedule or a person');
+      return { kind, alerts: given.reassign ?? [], to: given.to ?? '' };
     case 'silence': {
       const { silence: matchers = [], for: forMs = 0 } = given;
       if (forMs === 0) report('missing for: expected the duration of the silence, such as 1h');
