@@ -29,7 +29,7 @@ export function ActionButton({ on, denial: serverDenial, ...props }: ButtonProps
 
 /** Like `ActionButton`, for a link to the silence form. */
 export function ActionLink({ on, ...props }: ActionProps & ComponentProps<'a'>): ReactElement {
-  const denial = usePermissions().denial(on);
+  const denial = usePermissions().denial({ ...on, needsScope: true });
   if (denial === undefined) return <a {...props} />;
   return (
     <a

@@ -1,4 +1,5 @@
 import type { Labels } from '../../contract/common.ts';
+import type { Reassigned } from '../../contract/reassignments.ts';
 import type { MeResponse } from '../../contract/status.ts';
 import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import { pageDefaults } from '../base/page-defaults.ts';
@@ -12,12 +13,18 @@ import {
   mayCoverGroup,
 } from './grants.ts';
 
+interface Reassignable {
+  readonly reassigned?: Reassigned;
+}
+
 /** The alerts or silences that an action affects. Without either, it needs only the responder role. */
 export interface ActionTarget {
-  readonly alerts?: readonly { readonly labels: Labels }[];
+  readonly alerts?: readonly (Reassignable & { readonly labels: Labels })[];
   /** An action on a group affects only its alerts in scope, so one is enough. */
-  readonly group?: GroupLabels;
+  readonly group?: Reassignable & GroupLabels;
   readonly matcherSets?: readonly (readonly Matcher[])[];
+  /** Set for an action that a reassignment to the user does not permit, such as a silence. */
+  readonly needsScope?: boolean;
 }
 
 interface Permissions {
@@ -38,13 +45,15 @@ export function usePermissions(): Permissions {
   const scopeText = isScoped
     ? scopes.map((scope) => scope.map(formatMatcher).join(', ')).join(t('access.or'))
     : undefined;
-  const denial = ({ alerts = [], group, matcherSets = [] }: ActionTarget = {}):
+  const denial = ({ alerts = [], group, matcherSets = [], needsScope = false }: ActionTarget = {}):
     string | undefined => {
     if (scopes.length === 0)
       return t(me?.user === undefined ? 'access.needsSignIn' : 'access.needsRole');
     if (scopeText === undefined) return undefined;
-    const isOutside = group !== undefined && !mayCoverGroup(scopes, group);
-    if (isOutside || !alerts.every(({ labels }) => coversAlert(scopes, labels)))
+    const isAssignee = ({ reassigned }: Reassignable): boolean =>
+      !needsScope && reassigned?.people.includes(me?.person ?? '') === true;
+    const isOutside = group !== undefined && !isAssignee(group) && !mayCoverGroup(scopes, group);
+    if (isOutside || !alerts.every((each) => isAssignee(each) || coversAlert(scopes, each.labels)))
       return t('access.alertOutside', { scope: scopeText });
     if (!matcherSets.every((matchers) => coversSilence(scopes, matchers)))
       return t('access.silenceOutside', { scope: scopeText });

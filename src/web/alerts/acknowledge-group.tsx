@@ -30,13 +30,19 @@ export function useGroupAlerts(): (
   filter?: Pick<AlertListing, 'acknowledged'>,
 ) => Promise<readonly AlertView[]> {
   const { listing } = useContext(ListContext);
-  const { scopes, scopeText } = usePermissions();
+  const { scopes, scopeText, denial } = usePermissions();
   const filters = scopeText === undefined ? [[]] : scopes.map((scope) => scope.map(formatMatcher));
-  return async (group, filter) =>
+  return async (group, filter) => {
     // A row with a single alert already has it.
-    group.counts.total === 1 && scopeText === undefined
-      ? group.alerts
-      : await alertsIn({ ...listing, ...filter }, group.id, filters);
+    if (group.counts.total === 1 && scopeText === undefined) return group.alerts;
+    // No filter selects the alerts that were reassigned to the user.
+    const alerts = await alertsIn(
+      { ...listing, ...filter },
+      group.id,
+      group.reassigned ? [[]] : filters,
+    );
+    return alerts.filter((alert) => denial({ alerts: [alert] }) === undefined);
+  };
 }
 
 /** Returns a function that opens the acknowledge dialog for the unacknowledged alerts of some rows. */

@@ -9,7 +9,7 @@ import { ClockTime, Countdown, useClockText } from '../ui/time.tsx';
 import { explainAlertHref, silenceHref } from './alerts-url.ts';
 import { FollowUps } from './follow-up.tsx';
 import { RecipientLine } from './recipient-line.tsx';
-import { UnansweredLines } from './unanswered.tsx';
+import { ReassignedLine, UnansweredLines } from './unanswered.tsx';
 
 /** The receivers that lack some of a group's alerts because of a problem, failures first. */
 export function problemsOf({ receivers }: AlertGroup): readonly GroupReceiver[] {
@@ -33,6 +33,7 @@ export function NotificationStatus({ group }: { readonly group: AlertGroup }): R
   return (
     <span className="who">
       {unanswered !== undefined && <UnansweredLines of={unanswered} total={counts.total} />}
+      <ReassignedLine of={group.reassigned} />
       {silence !== undefined && <Silenced by={silence} />}
       <Inhibited group={group} />
       {problems.map((one) => (

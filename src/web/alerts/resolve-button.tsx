@@ -19,7 +19,7 @@ export function ResolveButton({ alert }: { readonly alert: AlertView }): ReactEl
   if (source === '') return null;
   return (
     <ActionButton
-      on={{ alerts: detail?.isOwnPage ? [] : [alert] }}
+      on={{ alerts: detail?.isOwnPage ? [] : [alert], needsScope: true }}
       className="button button-small"
       onClick={() => showDialog(<ResolveDialog alert={alert} source={source} />)}
     >

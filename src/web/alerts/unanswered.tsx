@@ -1,5 +1,7 @@
 import type { ReactElement } from 'react';
 import type { AlertDetail, UnansweredPage } from '../../contract/alerts.ts';
+import type { Reassigned } from '../../contract/reassignments.ts';
+import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Age } from '../ui/time.tsx';
@@ -30,24 +32,47 @@ export function UnansweredLines({
   );
 }
 
-/** Renders nothing unless an escalation waits for the alert's acknowledgement. */
-export function UnansweredBanner({
-  alert: { unanswered, groups },
+export function ReassignedLine({
+  of,
 }: {
-  readonly alert: AlertDetail;
+  readonly of: Reassigned | undefined;
 }): ReactElement | null {
   const t = useT();
-  if (unanswered === undefined) return null;
+  if (of === undefined) return null;
+  const names = { to: visibleText(of.to.name), who: visibleText(of.by) };
+  return (
+    <span className="who-line">
+      <Icon name="send" size={13} />
+      <span>
+        {t(of.hasReturned ? 'reassign.returned' : 'reassign.by', names)}
+        {of.note !== undefined && <span className="who-comment">{visibleText(of.note)}</span>}
+      </span>
+    </span>
+  );
+}
+
+/** Renders only the alert's reassignment, if any, unless an escalation waits for its acknowledgement. */
+export function UnansweredBanner({
+  alert: { unanswered, reassigned, groups },
+}: {
+  readonly alert: AlertDetail;
+}): ReactElement {
+  const t = useT();
+  if (unanswered === undefined) return <ReassignedLine of={reassigned} />;
+  const mayReturn = reassigned !== undefined && reassigned.hasReturned !== true;
   return (
     <div className="unanswered">
       <UnansweredLines of={unanswered} />
+      <ReassignedLine of={reassigned} />
       <FollowUps of={groups} />
-      {unanswered.paged.length > 0 && groups.every(({ followUps }) => followUps === undefined) && (
-        <span className="who-line">
-          <Icon name="alert" size={13} />
-          {t('unanswered.noEscalation')}
-        </span>
-      )}
+      {unanswered.paged.length > 0 &&
+        !mayReturn &&
+        groups.every(({ followUps }) => followUps === undefined) && (
+          <span className="who-line">
+            <Icon name="alert" size={13} />
+            {t('unanswered.noEscalation')}
+          </span>
+        )}
     </div>
   );
 }

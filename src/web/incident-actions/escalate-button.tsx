@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
@@ -13,14 +13,17 @@ import {
   escalate,
   useConfirmedEscalation,
   useEscalationPreview,
+  useReassignmentTargets,
 } from '../queries/incident-actions.ts';
 import { showDialog } from '../ui/dialog.tsx';
-import { AuthorField, useAuthor } from '../ui/form/fields.tsx';
+import { AuthorField, SelectField, TextField, useAuthor } from '../ui/form/fields.tsx';
 import { FormDialog } from '../ui/form/form.tsx';
 import { useAction } from '../ui/form/use-action.ts';
 import { BatchLoading } from '../ui/form/use-batch.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { namesOf } from './names.ts';
+
+type Action = 'escalate' | 'reassign';
 
 interface EscalateProps {
   readonly alerts: readonly AlertView[];
@@ -28,10 +31,13 @@ interface EscalateProps {
   readonly group?: AlertGroup | undefined;
 }
 
+/** The API's limit. */
+const MAX_NOTE_LENGTH = 200;
+
 const fingerprintsOf = (alerts: readonly AlertView[]): readonly string[] =>
   alerts.map(({ fingerprint }) => fingerprint);
 
-/** Renders nothing unless one of the alerts has a next escalation step. */
+/** Renders "Escalate now" if one of the alerts has a next step, and "Reassign" if one has escalation at all. */
 export function EscalateButton({ alerts, group }: EscalateProps): ReactElement | null {
   const t = useT();
   const { denial } = usePermissions();
@@ -40,20 +46,39 @@ export function EscalateButton({ alerts, group }: EscalateProps): ReactElement |
   const targets = permitted.length > 0 ? permitted : alerts;
   const { data } = useEscalationPreview(fingerprintsOf(targets), useAuthor());
   const alertsOf = useGroupAlerts();
-  const open = useAction(async () => {
-    showDialog(<EscalateDialog alerts={group ? await alertsOf(group) : targets} group={group} />);
-  });
-  if (data === undefined || data.recipients.length === 0) return null;
+  const open = async (action: Action): Promise<void> => {
+    const all = group ? await alertsOf(group) : targets;
+    showDialog(<EscalateDialog action={action} alerts={all} group={group} />);
+  };
+  const openEscalate = useAction(() => open('escalate'));
+  const openReassign = useAction(() => open('reassign'));
+  if (data === undefined) return null;
+  const button = { on: { alerts: targets }, className: 'button button-small' };
   return (
-    <ActionButton on={{ alerts: targets }} className="button button-small" onClick={open}>
-      <Icon name="send" size={14} />
-      {t('escalate.button')}
-    </ActionButton>
+    <>
+      {data.recipients.length > 0 && (
+        <ActionButton {...button} onClick={openEscalate}>
+          <Icon name="send" size={14} />
+          {t('escalate.button')}
+        </ActionButton>
+      )}
+      {data.canReassign && (
+        <ActionButton {...button} onClick={openReassign}>
+          {t('reassign.button')}
+        </ActionButton>
+      )}
+    </>
   );
 }
 
-function EscalateDialog({ alerts, group }: EscalateProps): ReactElement {
+function EscalateDialog({
+  action,
+  alerts,
+  group,
+}: EscalateProps & { readonly action: Action }): ReactElement {
   const t = useT();
+  const [to, setTo] = useState(action === 'reassign' ? '' : undefined);
+  const [note, setNote] = useState('');
   // The next step depends on the requester.
   const by = useAuthor();
   const {
@@ -61,26 +86,31 @@ function EscalateDialog({ alerts, group }: EscalateProps): ReactElement {
     error,
     isFetching,
     refetch,
-  } = useConfirmedEscalation(fingerprintsOf(alerts), by);
+  } = useConfirmedEscalation(fingerprintsOf(alerts), by, to);
   const who = namesOf(preview?.recipients ?? []);
   const name = visibleText(
     (group ? titleOf(group) : alerts[0]?.labels['alertname']) || t('alerts.noName'),
   );
   const submit = async (): Promise<string> => {
     try {
-      await escalate({ alerts: [...(preview?.alerts ?? [])], preview: preview?.id ?? '', by });
+      await escalate({
+        alerts: [...(preview?.alerts ?? [])],
+        preview: preview?.id ?? '',
+        by,
+        ...(to !== undefined && { to, note }),
+      });
     } catch (failure) {
       // After any other error, the same preview makes a retry safe.
       if (!(failure instanceof ApiError && failure.status === 409)) throw failure;
       await refetch();
-      throw new Error(t('escalate.outdated'), { cause: failure });
+      throw new Error(t(`${action}.outdated`), { cause: failure });
     }
-    return t('named', { text: t('escalate.done', { who }), name });
+    return t('named', { text: t(`${action}.done`, { who }), name });
   };
   return (
     <FormDialog
-      title={t(group ? 'escalate.groupTitle' : 'escalate.title')}
-      submitLabel={t('escalate.button')}
+      title={t(`${action}.${group ? 'groupTitle' : 'title'}`)}
+      submitLabel={t(`${action}.button`)}
       isDisabled={isFetching || who === ''}
       onSubmit={submit}
     >
@@ -90,19 +120,65 @@ function EscalateDialog({ alerts, group }: EscalateProps): ReactElement {
           {t('escalate.count', { n: preview.alerts.length, of: group.counts.total })}
         </span>
       )}
-      {preview === undefined ? <BatchLoading error={error} /> : <Effect of={preview} />}
+      {to !== undefined && <TargetField value={to} onChange={setTo} />}
+      {to !== '' &&
+        (preview === undefined ? <BatchLoading error={error} /> : <Effect of={preview} />)}
+      {to !== undefined && (
+        <TextField
+          label={t('reassign.note')}
+          value={note}
+          maxLength={MAX_NOTE_LENGTH}
+          onChange={setNote}
+        />
+      )}
       <AuthorField label={t('action.by')} />
     </FormDialog>
+  );
+}
+
+function TargetField({
+  value,
+  onChange,
+}: {
+  readonly value: string;
+  readonly onChange: (to: string) => void;
+}): ReactElement {
+  const t = useT();
+  const { data, error } = useReassignmentTargets();
+  if (data === undefined) return <BatchLoading error={error} />;
+  return (
+    <SelectField
+      label={t('reassign.to')}
+      value={value}
+      onChange={(event) => onChange(event.currentTarget.value)}
+    >
+      <option value="">{t('reassign.choose')}</option>
+      {(['team', 'person'] as const).map((kind) => (
+        <optgroup key={kind} label={t(`reassign.${kind}`)}>
+          {data.targets
+            .filter((each) => each.kind === kind)
+            .map(({ name }) => (
+              <option key={name} value={`${kind}:${name}`}>
+                {visibleText(name)}
+              </option>
+            ))}
+        </optgroup>
+      ))}
+    </SelectField>
   );
 }
 
 function Effect({ of: preview }: { readonly of: EscalationPreview }): ReactElement {
   const t = useT();
   const who = namesOf(preview.recipients);
-  const { restarted = [], otherAlerts: redirected = 0 } = preview;
+  const { restarted = [], otherAlerts: redirected = 0, to, obstacle } = preview;
+  const effect = t(to === undefined ? 'escalate.text' : 'reassign.text', { who });
+  const none = t(obstacle === undefined ? 'escalate.none' : `reassign.${obstacle}`, {
+    to: visibleText(to?.name ?? ''),
+  });
   return (
     <>
-      <p className="dialog-text">{who === '' ? t('escalate.none') : t('escalate.text', { who })}</p>
+      <p className="dialog-text">{who === '' ? none : effect}</p>
       {preview.acknowledgements.map(({ id, by, otherAlerts }) => (
         <p key={id} className="dialog-text">
           {t('escalate.ends', { who: visibleText(by) })}{' '}

@@ -6,6 +6,7 @@ import type {
   PageRequest,
   PageResponse,
 } from '../../contract/incident-actions.ts';
+import type { TargetsResponse } from '../../contract/reassignments.ts';
 import type { ResolveAlertRequest } from '../../contract/sources.ts';
 import { getJson, postJson, withRetry } from '../base/http.ts';
 import { EXT } from './client.ts';
@@ -17,9 +18,10 @@ const pagesPath = (schedule: string): string =>
 const fetchEscalationPreview = (
   alerts: readonly string[],
   by: string,
-  signal?: AbortSignal,
+  signal: AbortSignal,
+  to?: string,
 ): Promise<EscalationPreview> =>
-  postJson<EscalationPreview>(`${EXT}/escalations/preview`, { alerts, by }, signal);
+  postJson<EscalationPreview>(`${EXT}/escalations/preview`, { alerts, by, to }, signal);
 
 /** Polled, because the next step changes with timers and handovers. */
 export function useEscalationPreview(
@@ -33,16 +35,26 @@ export function useEscalationPreview(
   });
 }
 
-/** Loaded for each dialog and requester, and otherwise only on request, so that polling cannot change it. */
+/** Loaded for each dialog and requester, and otherwise only on request, so that polling cannot change it. `to` is empty until a target is chosen. */
 export function useConfirmedEscalation(
   fingerprints: readonly string[],
   by: string,
+  to: string | undefined,
 ): UseQueryResult<EscalationPreview> {
   return useQuery({
-    queryKey: ['confirmed escalation', fingerprints, by],
+    queryKey: ['confirmed escalation', fingerprints, by, to],
+    enabled: to !== '',
     gcTime: 0,
     staleTime: 'static',
-    queryFn: ({ signal }) => fetchEscalationPreview(fingerprints, by, signal),
+    queryFn: ({ signal }) => fetchEscalationPreview(fingerprints, by, signal, to),
+  });
+}
+
+export function useReassignmentTargets(): UseQueryResult<TargetsResponse> {
+  return useQuery({
+    queryKey: ['reassignment targets'],
+    gcTime: 0,
+    queryFn: ({ signal }) => getJson<TargetsResponse>(`${EXT}/escalations/targets`, {}, signal),
   });
 }
 

@@ -139,6 +139,10 @@ function Title({
   switch (kind) {
     case 'fired':
     case 'escalated':
+      if (of.reassignedTo !== undefined)
+        return (
+          <strong>{t('timeline.reassigned', { receiver, who: visibleText(by ?? '') })}</strong>
+        );
       if (by !== undefined)
         return <strong>{t(`timeline.${kind}.by`, { receiver, who: visibleText(by) })}</strong>;
       return (

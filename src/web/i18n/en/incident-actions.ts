@@ -17,6 +17,25 @@ export const incidentActions = {
     'Not escalated: the alert or its next step has changed. Review it and try again.',
   'escalate.done': 'Escalating to {who}',
 
+  'reassign.button': 'Reassign',
+  'reassign.title': 'Reassign this alert?',
+  'reassign.groupTitle': 'Reassign this group?',
+  'reassign.to': 'Team or person',
+  'reassign.choose': 'Choose…',
+  'reassign.team': 'Teams',
+  'reassign.person': 'People',
+  'reassign.note': 'Note (optional)',
+  'reassign.text':
+    'Notifies {who} now. If nobody acknowledges, the team that got the alerts first is paged.',
+  'reassign.muted': 'Nothing to reassign: resolved, muted, or without escalation.',
+  'reassign.current': 'Already with {to}.',
+  'reassign.nobody': 'Nobody else can be paged for {to} now. Choose another team or person.',
+  'reassign.outdated':
+    'Not reassigned: the alerts or the recipients have changed. Review and try again.',
+  'reassign.done': 'Reassigned to {who}',
+  'reassign.by': 'Reassigned to {to} by {who}',
+  'reassign.returned': 'Returned from {to}',
+
   'pageTeam.button': 'Page team',
   'pageTeam.title': 'Page {team}',
   'pageTeam.first': 'Notifies {who} now.',
