@@ -32,8 +32,7 @@ if (!isInstalled()) {
   console.error('Installing the dependencies (npm ci). This can take a few minutes ...');
   const npm = process.env.npm_execpath;
   const [command, ...before] = npm === undefined ? ['npm'] : [process.execPath, npm];
-  // --include=dev overrides NODE_ENV=production and --omit=dev, because the build needs those packages. The log level
-  // hides EBADENGINE warnings, which are about the Node that runs npm and not the pinned one.
+  // --include=dev overrides NODE_ENV=production and --omit=dev, because the build needs those packages.
   const { status } = spawnSync(
     command,
     [...before, 'ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'],

@@ -1,7 +1,6 @@
 #!/bin/sh
 # Prepares the checkout for an npm script, then runs its command: installs the dependencies if they are missing and, with
-# --build, rebuilds dist/ if it is stale. A shell script, because `exec` hands signals to the command and Node 20 has
-# no equivalent.
+# --build, rebuilds dist/ if it is stale. A shell script, because `exec` hands signals to the command.
 #
 # Usage: sh scripts/run.sh [--build] COMMAND [ARG...]
 set -e

@@ -26,7 +26,7 @@ jobs:
     timeout-minutes: ${{ inputs.timeout-minutes || 30 }}
     container:
       # .ci/run installs Debian packages. The release and network tests need chroots and namespaces.
-      image: node:20-bookworm
+      image: node:26-bookworm
       # With cgroup v2, a container's own cgroup cannot have children with limits.
       options: --privileged --init ${{ matrix.group == 'overload' && '--cgroupns=host' || '' }}
     steps:

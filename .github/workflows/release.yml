@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-26.04
     timeout-minutes: 20
     # The image in which CI tests the packages. They include its libatomic.
-    container: node:20-bookworm
+    container: node:26-bookworm
     outputs:
       image: ${{ steps.tag.outputs.image }}
     steps:

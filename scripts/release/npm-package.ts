@@ -36,7 +36,7 @@ export function gatherNpmPackage(
     os: ['linux', 'darwin'],
     cpu: platforms.map(({ npm }) => npm.replace('linux-', '')),
     // The version that runs npm. Tocsin itself runs on the Node dependency below.
-    engines: { node: '>=20' },
+    engines: { node: '>=26' },
     optionalDependencies: Object.fromEntries(
       nodePackages.map((nodePackage) => [nodePackage, nodeVersion()]),
     ),

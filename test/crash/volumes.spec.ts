@@ -51,7 +51,7 @@ function readOnly(): Volume {
 function faulty(fault: 'no-shared-memory' | 'no-locks' | 'hung-fsync' | 'read-errors'): Volume {
   const library = join(root, 'faulty-volume.so');
   const source = join(import.meta.dirname, 'faulty-volume.c');
-  execFileSync('gcc', ['-shared', '-fPIC', '-o', library, source]);
+  execFileSync('gcc', ['-std=gnu23', '-shared', '-fPIC', '-o', library, source]);
   // Keeps faketime's library, so that the server has the same date as the test.
   const libraries = `${library} ${process.env['LD_PRELOAD'] ?? ''}`;
   return { env: { LD_PRELOAD: libraries, FAULTY_VOLUME: storage, VOLUME_FAULT: fault } };
