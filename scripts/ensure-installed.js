@@ -29,6 +29,9 @@ function fail(message) {
 }
 
 if (!isInstalled()) {
+  // `npm ci` builds, which runs this script again.
+  if (process.env.TOCSIN_INSTALLING !== undefined)
+    fail('npm ci did not install every package of package-lock.json: run npm install to repair it');
   console.error('Installing the dependencies (npm ci). This can take a few minutes ...');
   const npm = process.env.npm_execpath;
   const [command, ...before] = npm === undefined ? ['npm'] : [process.execPath, npm];
@@ -38,6 +41,7 @@ if (!isInstalled()) {
     [...before, 'ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'],
     {
       cwd: root,
+      env: { ...process.env, TOCSIN_INSTALLING: '1' },
       stdio: ['ignore', 2, 2],
     },
   );
