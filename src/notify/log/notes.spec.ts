@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { entryOf, type LogEntry } from './log-entry.ts';
-import type { ReceiverData } from '../notifier.ts';
-import { type NoteChanges, NOTES, withNotes } from './notes.ts';
+import { type NoteChanges, NOTES, type ReceiverData, withNotes } from './notes.ts';
 
 const SENT_MS = 1_767_225_600_000;
 const SENT_NS = 1_767_225_600_000_000_000n;
