@@ -46,8 +46,8 @@ describe('Prometheus durations', () => {
     expect(() => parsePromDuration(text)).toThrow(message);
   });
 
-  it('reads back what it prints', () => {
-    fc.assert(
+  it('reads back what it prints', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 292 * 365 * DAY }), (ms) => {
         expect(parsePromDuration(formatPromDuration(ms))).toBe(ms);
       }),
@@ -90,8 +90,8 @@ describe('Go durations', () => {
     expect(() => parseGoDuration(text)).toThrow(message);
   });
 
-  it('reads back what it prints, to the microsecond', () => {
-    fc.assert(
+  it('reads back what it prints, to the microsecond', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), (us) => {
         expect(parseGoDuration(formatGoDuration(us / 1000))).toBeCloseTo(us / 1000, 5);
       }),

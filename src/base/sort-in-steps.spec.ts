@@ -3,9 +3,9 @@ import { fc } from './testing/properties.ts';
 import { firstInSteps, sortedInSteps } from './sort-in-steps.ts';
 import { resultOf } from './testing/run-steps.ts';
 
-it('sorts stably, like Array.prototype.toSorted', () => {
+it('sorts stably, like Array.prototype.toSorted', async () => {
   const compare = (a: readonly number[], b: readonly number[]): number => (a[0] ?? 0) - (b[0] ?? 0);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat({ max: 4000 }), fc.nat(), (length, seed) => {
       const items = Array.from({ length }, (_, i) => [(i * (seed | 1)) % 97, i]);
       expect(resultOf(sortedInSteps(items, compare))).toEqual(items.toSorted(compare));
@@ -14,9 +14,9 @@ it('sorts stably, like Array.prototype.toSorted', () => {
   );
 });
 
-it('selects the first items of the stable order', () => {
+it('selects the first items of the stable order', async () => {
   const compare = (a: readonly number[], b: readonly number[]): number => (a[0] ?? 0) - (b[0] ?? 0);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(9), { size: 'medium' }), fc.nat(8), (keys, count) => {
       const items = keys.map((key, i) => [key, i]);
       const expected = items.toSorted(compare).slice(0, count);

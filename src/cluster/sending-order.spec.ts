@@ -20,8 +20,8 @@ const name = fc.oneof(
 const names = fc.uniqueArray(name, { minLength: 2, maxLength: 7 });
 
 describe('with Tocsin members only', () => {
-  it('gives each member a distinct position for every group', () => {
-    fc.assert(
+  it('gives each member a distinct position for every group', async () => {
+    await fc.assert(
       fc.property(names, fc.string(), (all, groupKey) => {
         const positions = all.map((each) => positionOf(each, all, groupKey));
         expect(positions.sort()).toEqual(all.map((_, i) => i));
@@ -30,8 +30,8 @@ describe('with Tocsin members only', () => {
     );
   });
 
-  it('orders two members independently of the other members', () => {
-    fc.assert(
+  it('orders two members independently of the other members', async () => {
+    await fc.assert(
       fc.property(names, fc.string(), fc.nat(), (all, groupKey, without) => {
         const fewer = all.filter((_, i) => i !== without % all.length);
         const byPosition = (known: readonly string[]): string[] =>

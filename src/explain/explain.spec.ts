@@ -278,7 +278,7 @@ describe('an explanation', () => {
   it('predicts the next flush for arbitrary routes, silences, inhibition rules and time intervals', async () => {
     const seen = new Map<string, number>();
     await fc.assert(
-      fc.asyncProperty(scenes, async (fixture) => {
+      fc.property(scenes, async (fixture) => {
         const engine = new Engine();
         await engine.start(fixture);
         for (let round = 0; round < 40; round++) {

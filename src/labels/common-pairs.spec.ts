@@ -21,11 +21,15 @@ it.each([
   expect(commonPairs(records.map((record) => Pairs.of(record))).toRecord()).toEqual(expected);
 });
 
-it('matches a naive implementation, with or without shared shapes', () => {
-  const record = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom('', '1', '2'), {
-    noNullPrototype: true,
-  });
-  fc.assert(
+it('matches a naive implementation, with or without shared shapes', async () => {
+  const record = fc.dictionary(
+    fc.constantFrom<string>('a', 'b', 'c', 'd'),
+    fc.constantFrom('', '1', '2'),
+    {
+      noNullPrototype: true,
+    },
+  );
+  await fc.assert(
     fc.property(fc.array(record, { minLength: 1 }), (records) => {
       const all = records.map((each) => Pairs.of(each));
       const first = records[0] ?? {};

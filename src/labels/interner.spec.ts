@@ -3,10 +3,10 @@ import { fc } from '../base/testing/properties.ts';
 import { LabelInterner } from './interner.ts';
 import { LabelSet } from './label-set.ts';
 
-it('returns one object per label set until it is swept, despite hash collisions', () => {
+it('returns one object per label set until it is swept, despite hash collisions', async () => {
   const value = fc.constantFrom(...alikeInHash(), 'c', '');
   const record = fc.dictionary(fc.constantFrom('a', 'b'), value);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(record), fc.func(fc.boolean()), (records, isKept) => {
       const interner = new LabelInterner();
       const sets = new Map<string, LabelSet>();

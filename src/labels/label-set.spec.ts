@@ -27,8 +27,8 @@ describe('fingerprints', () => {
     expect(LabelSet.of(labels).fingerprint).toBe(fingerprint);
   });
 
-  it('agree with a plain 64-bit computation over UTF-8', () => {
-    fc.assert(
+  it('agree with a plain 64-bit computation over UTF-8', async () => {
+    await fc.assert(
       fc.property(record, (labels) => {
         const { names, values } = Pairs.of(labels);
         const [high, low] = fnv1aPairs(names, values);
@@ -67,7 +67,7 @@ describe('the hash of the notification log', () => {
     const hash = await createAlertHash();
     const xx = await xxhash();
     const separator = Buffer.from([0xff]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(record, fc.dictionary(fc.string(), fc.string())), (labels) => {
         const pairs = Pairs.of(labels);
         const parts = [...pairs.entries()].flat().map((text) => [Buffer.from(text), separator]);
@@ -86,8 +86,8 @@ describe('the hash of the notification log', () => {
 });
 
 describe('the interner', () => {
-  it('returns the same object only for equal labels, in any order', () => {
-    fc.assert(
+  it('returns the same object only for equal labels, in any order', async () => {
+    await fc.assert(
       fc.property(fc.array(record, { maxLength: 20 }), (records) => {
         const interner = new LabelInterner();
         const first = records.map((labels) => interner.intern(labels));
@@ -146,11 +146,11 @@ describe('the order of label sets', () => {
     expect(comparePairs(Pairs.of(b), Pairs.of(a))).toBeGreaterThan(0);
   });
 
-  it('agrees with the rule as prometheus/common states it', () => {
+  it('agrees with the rule as prometheus/common states it', async () => {
     const small = fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.constantFrom('1', '2'), {
       noNullPrototype: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(small, small, (a, b) => {
         expect(comparePairs(Pairs.of(a), Pairs.of(b)) < 0).toBe(naiveBefore(a, b));
       }),

@@ -3,9 +3,9 @@ import { anyCharacter, fc } from '../base/testing/properties.ts';
 import { parseTexts } from './pairs-json.ts';
 import { Pairs } from './pairs.ts';
 
-it('toText is the JSON encoding of the pairs', () => {
+it('toText is the JSON encoding of the pairs', async () => {
   const text = fc.string({ unit: anyCharacter }).map((each) => each.toWellFormed());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(text, text), (record) => {
       const pairs = Pairs.of(record);
       expect(parseTexts(pairs.toText())).toEqual(pairs.toRecord());

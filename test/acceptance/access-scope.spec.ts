@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   AccessFiles,
   type ApiCall,
@@ -156,7 +156,7 @@ it(`a responder never changes a silence that can match an alert outside its gran
   const outcomes = new Set<string>();
   const violations: unknown[] = [];
   let before = await storedSilences();
-  for (const each of fc.sample(step, { seed: SEED, numRuns: 300 })) {
+  for (const each of await fc.sample(step, { seed: SEED, numRuns: 300 })) {
     const { status } = await send(each, before);
     const after = await storedSilences();
     const unchanged = new Set(before.map((silence) => JSON.stringify(silence)));

@@ -8,10 +8,10 @@ const server = createMatcherParser('fallback');
 const byServer = (text: string): Matcher[] =>
   server.parseMatchers(text, 'api').map(({ name, operator, value }) => ({ name, operator, value }));
 
-it('the server reads a matcher that the page writes as the page means it', () => {
+it('the server reads a matcher that the page writes as the page means it', async () => {
   const text = fc.string({ unit: anyCharacter, minLength: 1 }).map((each) => each.toWellFormed());
   const name = fc.oneof(fc.constant('job'), text);
-  fc.assert(
+  await fc.assert(
     fc.property(name, fc.constantFrom('=', '!='), text, (label, operator, value) => {
       const matcher = { name: label, operator, value };
       expect(byServer(formatMatcher(matcher))).toEqual([matcher]);

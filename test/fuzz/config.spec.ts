@@ -32,7 +32,7 @@ function load(text: string, mode: 'fallback' | 'classic' | 'utf8'): LoadedConfig
   }
 }
 
-it(`loads arbitrary text or rejects it with locations, ${yaml} texts (seed ${seed})`, () => {
+it(`loads arbitrary text or rejects it with locations, ${yaml} texts (seed ${seed})`, async () => {
   let accepted = 0;
   const property = fc.property(
     configText,
@@ -47,7 +47,7 @@ it(`loads arbitrary text or rejects it with locations, ${yaml} texts (seed ${see
       );
     },
   );
-  fc.assert(property, { numRuns: yaml, seed });
+  await fc.assert(property, { numRuns: yaml, seed });
   // A fuzzer whose inputs are all rejected tests nothing.
   expect(accepted).toBeGreaterThan(yaml / 100);
 });

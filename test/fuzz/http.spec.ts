@@ -68,7 +68,7 @@ async function answered({ path, options }: FuzzRequest): Promise<number> {
 
 it(`responds to arbitrary alert bodies, ${bodies} bodies (seed ${seed})`, async () => {
   const seen = new Map<number, number>();
-  const property = fc.asyncProperty(alertsPost, async (request) => {
+  const property = fc.property(alertsPost, async (request) => {
     const status = await answered(request);
     seen.set(status, (seen.get(status) ?? 0) + 1);
     expect([200, 400, 413, 415, 422]).toContain(status);
@@ -79,7 +79,7 @@ it(`responds to arbitrary alert bodies, ${bodies} bodies (seed ${seed})`, async 
 
 it(`responds to arbitrary silence bodies, ${bodies / 2} bodies (seed ${seed})`, async () => {
   const seen = new Map<number, number>();
-  const property = fc.asyncProperty(silencesPost, async (request) => {
+  const property = fc.property(silencesPost, async (request) => {
     const status = await answered(request);
     seen.set(status, (seen.get(status) ?? 0) + 1);
     expect([200, 400, 404, 413, 415, 422]).toContain(status);
@@ -90,7 +90,7 @@ it(`responds to arbitrary silence bodies, ${bodies / 2} bodies (seed ${seed})`, 
 
 it(`responds to arbitrary other requests, ${requests} requests (seed ${seed})`, async () => {
   const seen = new Map<number, number>();
-  const property = fc.asyncProperty(otherRequest, async (request) => {
+  const property = fc.property(otherRequest, async (request) => {
     const status = await answered(request);
     seen.set(status, (seen.get(status) ?? 0) + 1);
   });
@@ -100,7 +100,7 @@ it(`responds to arbitrary other requests, ${requests} requests (seed ${seed})`, 
 
 it(`responds to arbitrary extension API requests, ${requests} requests (seed ${seed})`, async () => {
   const seen = new Map<number, number>();
-  const property = fc.asyncProperty(fc.oneof(extGet, extPost), async (request) => {
+  const property = fc.property(fc.oneof(extGet, extPost), async (request) => {
     const status = await answered(request);
     seen.set(status, (seen.get(status) ?? 0) + 1);
     expect([200, 400, 404, 413, 415]).toContain(status);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Firing } from '../alert.ts';
 import { endedFiring, mergeFirings, NO_FIRING, updatedFiring } from './firing.ts';
 import { ended, fires, ongoing, resolves } from './testing/messages.ts';
@@ -37,7 +37,7 @@ describe('mergeFirings', () => {
     expect(fieldsOf(records.reduce(mergeFirings))).toEqual(expected);
   });
 
-  it('is independent of order, grouping and repetition', () => {
+  it('is independent of order, grouping and repetition', async () => {
     // Close enough together for the tolerance to matter.
     const time = fc.nat(12).map((each) => each * 400);
     const record = fc.record({ sinceMs: time, afterMs: time, hasEnded: fc.boolean() });
@@ -53,7 +53,7 @@ describe('mergeFirings', () => {
       ];
       return new Set(results.map((each) => JSON.stringify(fieldsOf(each)))).size === 1;
     });
-    fc.assert(property, { seed: 1, numRuns: 3000 });
+    await fc.assert(property, { seed: 1, numRuns: 3000 });
   });
 });
 

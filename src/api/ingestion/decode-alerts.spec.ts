@@ -220,11 +220,11 @@ it('decodes a body of several thousand alerts', () => {
   expect(decode(large).valid).toHaveLength(5000);
 });
 
-it('any body is either decoded or rejected with an API error', () => {
+it('any body is either decoded or rejected with an API error', async () => {
   const value = fc.json();
   const nearly = fc.json().map((json) => `[{"labels":{"a":"b"},"startsAt":${json}},${json}]`);
   const cut = fc.tuple(nearly, fc.nat(40)).map(([text, end]) => text.slice(0, end));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), value, nearly, cut), (body) => {
       try {
         decode(body);

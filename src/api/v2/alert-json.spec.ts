@@ -27,8 +27,8 @@ describe('a serialized alert', () => {
     },
   );
 
-  it('matches a plain reference implementation', () => {
-    fc.assert(
+  it('matches a plain reference implementation', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(texts, texts, fc.array(fc.string({ unit: anyCharacter, maxLength: 3 })))),
         (list) => {

@@ -27,9 +27,9 @@ describe('timestamp errors', () => {
     expect(dateProblem(text)).toBe(problem);
   });
 
-  it('are never empty', () => {
+  it('are never empty', async () => {
     const almost = fc.stringMatching(/^[0-9]{0,5}-?[0-9]{0,3}-?[0-9]{0,3}[T ]?[a-z]?$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(almost, fc.string({ unit: anyCharacter })), (text) => {
         if (parseAlertTime(text) === undefined)
           expect(dateProblem(text)).toMatch(/^parsing time "/);

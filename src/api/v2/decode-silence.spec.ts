@@ -86,7 +86,7 @@ describe('a posted silence', () => {
       expect(rejection(body)).toMatchObject({ status, message: expect.stringContaining('65536') });
   });
 
-  it('is always either decoded or rejected with a reason', () => {
+  it('is always either decoded or rejected with a reason', async () => {
     const value = fc.oneof(
       fc.constantFrom('', '2020-01-01', null, [], {}, [null], [MATCHER]),
       fc.jsonValue(),
@@ -103,7 +103,7 @@ describe('a posted silence', () => {
       },
       { requiredKeys: [] },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(some, (fields) => {
         const body = JSON.stringify({ ...GOOD, ...fields });
         try {

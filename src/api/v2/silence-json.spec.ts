@@ -53,9 +53,9 @@ describe('the JSON of a silence', () => {
     expect(shown.matcherSets?.map((set) => set.map(({ name }) => name))).toEqual(sets);
   });
 
-  it('round-trips any text through JSON.parse', () => {
+  it('round-trips any text through JSON.parse', async () => {
     const text = fc.string({ unit: anyCharacter }).map((each) => each.toWellFormed());
-    fc.assert(
+    await fc.assert(
       fc.property(
         text,
         text,

@@ -183,8 +183,8 @@ describe('a web configuration file', () => {
     );
   });
 
-  it('throws only coded errors for any content', () => {
-    fc.assert(
+  it('throws only coded errors for any content', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.constantFrom('', TLS, 'basic_auth_users:\n  a: '),

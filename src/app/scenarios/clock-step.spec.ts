@@ -278,7 +278,7 @@ describe('with arbitrary clock jumps', () => {
 
   it('the same notifications are sent at the same moments', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(event, { maxLength: 15 }),
         fc.constantFrom(0, 300, 20 * SECOND),
         async (events, durationMs) => {

@@ -23,16 +23,16 @@ describe('goJsonString', () => {
     expect(goJsonString(text)).toBe(expected);
   });
 
-  it('prints JSON that reads back as the same text', () => {
-    fc.assert(
+  it('prints JSON that reads back as the same text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: anyCharacter }), (text) => {
         expect(JSON.parse(goJsonString(text))).toBe(text.toWellFormed());
       }),
     );
   });
 
-  it('escapes all HTML special characters', () => {
-    fc.assert(
+  it('escapes all HTML special characters', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom('<', '>', '&', '\u2028', '"', '\\', 'x') }),
         (text) => {

@@ -53,19 +53,19 @@ describe('unquoting', () => {
     expect(goUnquote(literal) ?? null).toBe(text);
   });
 
-  it('undoes quoting', () => {
-    fc.assert(
+  it('undoes quoting', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: anyCharacter }), (text) =>
         expect(goUnquote(goQuote(text))).toBe(text),
       ),
     );
   });
 
-  it('never throws', () => {
+  it('never throws', async () => {
     const inner = fc.array(
       fc.constantFrom('a', '\\', '"', 'x', 'u', 'U', '4', 'f', '\n', '\ud83d', 'é'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(inner, (some) => {
         const text = goUnquote(`"${some.join('')}"`);
         expect(text === undefined || text.isWellFormed()).toBe(true);

@@ -10,7 +10,7 @@ const printed = (text: string): string => {
 };
 
 describe('JsonBytes', () => {
-  it('encodes strings like goJsonString', () => {
+  it('encodes strings like goJsonString', async () => {
     const units = fc.array(
       fc.oneof(
         fc.integer({ min: 0, max: 0x2f }),
@@ -18,7 +18,7 @@ describe('JsonBytes', () => {
         fc.constantFrom(0x2028, 0x2029, 0x5c, 0xd83d, 0xde00),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(units, (codes) => {
         const text = String.fromCharCode(...codes);
         expect(printed(text)).toBe(goJsonString(text));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A fixed seed keeps failures reproducible; the long suites supply their own seeds. */
 fc.configureGlobal({ seed: 20_261_219 });

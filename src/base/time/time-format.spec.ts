@@ -38,9 +38,9 @@ describe('parseAlertTime', () => {
     });
   });
 
-  it('round-trips nanoseconds and offset', () => {
+  it('round-trips nanoseconds and offset', async () => {
     const zones = fc.integer({ min: -1439, max: 1439 });
-    fc.assert(
+    await fc.assert(
       fc.property(instants, fc.nat(999_999), zones, (local, nanos, offsetMinutes) => {
         const detail = nanos === 0 && offsetMinutes === 0 ? undefined : { nanos, offsetMinutes };
         const ms = local - offsetMinutes * 60_000;
@@ -49,15 +49,17 @@ describe('parseAlertTime', () => {
     );
   });
 
-  it('never throws', () => {
+  it('never throws', async () => {
     const unit = fc.constantFrom(...Array.from('0123456789-:.,TZ+ '));
-    fc.assert(fc.property(fc.string({ unit, maxLength: 32 }), (text) => void parseAlertTime(text)));
+    await fc.assert(
+      fc.property(fc.string({ unit, maxLength: 32 }), (text) => void parseAlertTime(text)),
+    );
   });
 });
 
 describe('parseUtcMillis', () => {
-  it('agrees with JavaScript', () => {
-    fc.assert(
+  it('agrees with JavaScript', async () => {
+    await fc.assert(
       fc.property(instants, (ms) => {
         expect(parseUtcMillis(new Date(ms).toISOString())).toBe(ms);
       }),
@@ -70,10 +72,10 @@ describe('parseUtcMillis', () => {
 });
 
 describe('TimeFormatter', () => {
-  it('agrees with JavaScript, regardless of the cached second', () => {
+  it('agrees with JavaScript, regardless of the cached second', async () => {
     const times = new TimeFormatter();
     const near = fc.tuple(instants, fc.integer({ min: -100_000_000, max: 100_000_000 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(near), (all) => {
         for (const [base, delta] of all) {
           for (const ms of [base, base + 1, base + delta].filter(

@@ -69,7 +69,7 @@ it('tracks elapsed time to within a second between checks, despite jumps', async
     checks: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(change), async (changes) => {
+    fc.property(fc.array(change), async (changes) => {
       machine = new ManualClock();
       clock = new WatchedClock(machine);
       for (const { stepMs, waitMs, checks } of changes) {

@@ -162,7 +162,7 @@ f: [
     expect(problemOf('['.repeat(200_000))).not.toBe('none');
   });
 
-  it('never throws, for any input', () => {
+  it('never throws, for any input', async () => {
     const piece = fc.constantFrom(
       ...Array.from('ab:-[]{}#&*!|>\'"%@`?,~<\n \t01'),
       '<<: ',
@@ -173,7 +173,7 @@ f: [
       '\n  ',
       '---\n',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: piece, maxLength: 40 }), (text) => {
         const document = readYaml(text);
         for (const { offset } of document.problems) {

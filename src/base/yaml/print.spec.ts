@@ -50,7 +50,7 @@ describe('printing', () => {
   });
 
   // Without the line breaks that only YAML 1.1 knows (U+0085, U+2028, U+2029): the parser treats them as ordinary characters.
-  it('round-trips through the parser', () => {
+  it('round-trips through the parser', async () => {
     const characters = Array.from('ab1:-#[]{},&*!|>\'"%@`?~ \t\\=<.é🙂\u00a0\x07');
     const of = (...units: readonly string[]): fc.Arbitrary<string> =>
       fc.string({ unit: fc.constantFrom(...units), maxLength: 120 });
@@ -68,7 +68,7 @@ describe('printing', () => {
         fc.dictionary(key, tie('tree'), { maxKeys: 4, noNullPrototype: true }),
       ),
     })).tree;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(key, value, { maxKeys: 4, noNullPrototype: true }), (data) => {
         const { tree, problems } = readYaml(printed(data));
         expect(problems).toEqual([]);

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isTreeMap, Scalar, type Tree } from '../schema/scalar.ts';
 import { finish } from '../time-slices.ts';
 import { readYamlInSteps } from './document.ts';
@@ -37,14 +37,14 @@ const VALID = [
 ];
 const SUSPECT = ['- *n', '- <<: *n', '- {a: 1, a: 2}', '- a: b: c', ' - d', '&m', '\t- e', '---'];
 
-it('reads the same tree, offsets and problems with and without folding', () => {
+it('reads the same tree, offsets and problems with and without folding', async () => {
   const line = fc.oneof(
     { weight: 12, arbitrary: fc.constantFrom(...VALID) },
     { weight: 1, arbitrary: fc.constantFrom(...SUSPECT) },
   );
   const lines = fc.array(line, { minLength: 4, maxLength: 16 });
   const head = fc.constantFrom('', 'list:\n', 'first: &n {b: 2}\nlist:\n');
-  fc.assert(
+  await fc.assert(
     fc.property(head, lines, fc.integer({ min: 1, max: 30 }), (start, items, step) => {
       const text = `${start}${items.join('\n')}\n`;
       expect(read(text, step)).toEqual(read(text, Infinity));

@@ -526,7 +526,7 @@ it('leaves no timers after all members stop', async () => {
 it('survives arbitrary bytes', async () => {
   const [one, two] = await cluster(2);
   await fc.assert(
-    fc.asyncProperty(fc.uint8Array({ maxLength: 80 }), async (bytes) => {
+    fc.property(fc.uint8Array({ maxLength: 80 }), async (bytes) => {
       two?.transport.send(endpoint(1), bytes);
       await clock.advance(2);
     }),

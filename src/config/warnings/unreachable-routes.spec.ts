@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { finish } from '../../base/time-slices.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { createMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
@@ -65,9 +65,9 @@ function subtreeAt(root: Route, path: Path): readonly Route[] {
   return descendants(indices.reduce((parent, index) => parent.routes[index] ?? parent, root));
 }
 
-it('reports no route that any label set reaches', () => {
+it('reports no route that any label set reaches', async () => {
   const reported = { contradiction: 0, shadowed: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(route(2), { maxLength: 4 }), (routes) => {
       const root = routeOf(routes);
       const tree = new RouteTree(root);

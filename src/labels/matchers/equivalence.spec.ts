@@ -1,5 +1,5 @@
-import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import * as fc from 'fast-check';
 import { RE2JS } from 're2js';
 import { areContradictory, matchersKey, normalizeMatchers } from './equivalence.ts';
 import { createMatcher, type Matcher, type MatchOperator } from './matcher.ts';
@@ -64,9 +64,10 @@ describe('generated patterns', () => {
   const matcher = fc
     .tuple(fc.constantFrom('=~', '=~', '!~'), pattern)
     .map(([operator, value]) => createMatcher(operator, 'a', value));
-  const lists = fc.sample(fc.array(matcher, { minLength: 1, maxLength: 2 }), {
-    seed: 83,
-    numRuns: 600,
+  let lists: readonly Matcher[][];
+  beforeAll(async () => {
+    const list = fc.array(matcher, { minLength: 1, maxLength: 2 });
+    lists = await fc.sample(list, { seed: 83, numRuns: 600 });
   });
   const acceptedBy = (matchers: readonly Matcher[]): string =>
     JSON.stringify(PROBES.filter((value) => matchers.every((each) => each.matchesValue(value))));

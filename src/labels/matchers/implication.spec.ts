@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RE2JS } from 're2js';
 import { implies, impliesAll, pinnedValues } from './implication.ts';
 import { createMatcher, type Matcher, type MatchOperator } from './matcher.ts';
@@ -75,11 +75,10 @@ describe('implies', () => {
     }
   }
 
-  it('never claims an implication that a label value refutes', () => {
+  it('never claims an implication that a label value refutes', async () => {
     const cases = fc.tuple(fc.array(matcher, { minLength: 1, maxLength: 2 }), matcher);
-    const proven = fc
-      .sample(cases, { seed: 36, numRuns: 1500 })
-      .filter(([matchers, required]) => implies(matchers, required));
+    const samples = await fc.sample(cases, { seed: 36, numRuns: 1500 });
+    const proven = samples.filter(([matchers, required]) => implies(matchers, required));
     const refuted = proven.filter(([matchers, required]) =>
       [...PROBES].some(
         (value) => !required.matchesValue(value) && matchers.every((m) => m.matchesValue(value)),

@@ -31,14 +31,14 @@ describe('MatcherIndex', () => {
     },
   );
 
-  it('finds the same patterns as evaluating each one', () => {
+  it('finds the same patterns as evaluating each one', async () => {
     const piece = fc.constantFrom('a', 'b', 'ab', 'ba', '😀', '.*', '.+', '|', '(a|bb)', 'b?');
     const pattern = fc.array(piece, { maxLength: 5 }).map((pieces) => pieces.join(''));
     const matcher = fc
       .tuple(fc.constantFrom('=~' as const, '!~' as const), pattern)
       .map(([operator, value]) => createMatcher(operator, 'instance', value));
     const value = fc.string({ unit: fc.constantFrom('a', 'b', '😀'), maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(matcher), fc.array(value), (matchers, values) => {
         const index = MatcherIndex.of(matchers.map((each) => [each]));
         const expected = values.map((text) =>

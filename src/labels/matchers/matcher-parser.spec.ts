@@ -44,7 +44,7 @@ describe('warnings of the fallback', () => {
     expect(warningsOf(input)).toEqual([]);
   });
 
-  it('suggest input that both grammars parse to the same result', () => {
+  it('suggest input that both grammars parse to the same result', async () => {
     const piece = fc.constantFrom(
       'a',
       '=',
@@ -61,7 +61,7 @@ describe('warnings of the fallback', () => {
       "'",
       '\t',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
         let suggestion: string | undefined;
         const fallback = createMatcherParser(
@@ -150,8 +150,8 @@ describe.each(modes)('hostile input in %s mode', (mode) => {
     fc.string({ unit: piece, maxLength: 16 }),
   );
 
-  it('is parsed or rejected with a coded error', () => {
-    fc.assert(
+  it('is parsed or rejected with a coded error', async () => {
+    await fc.assert(
       fc.property(input, (text) => {
         for (const parse of [parser.parseMatcher, parser.parseMatchers]) {
           try {

@@ -72,8 +72,8 @@ describe('matching', () => {
     expect(matchesAll([severity, other], labels)).toBe(false);
   });
 
-  it('an operator and its negation never agree', () => {
-    fc.assert(
+  it('an operator and its negation never agree', async () => {
+    await fc.assert(
       fc.property(anyText, anyText, (value, subject) => {
         const equal = createMatcher('=', 'a', value).matchesValue(subject);
         expect(createMatcher('!=', 'a', value).matchesValue(subject)).toBe(!equal);
@@ -125,10 +125,10 @@ describe('printing', () => {
     expect(matchersToString([])).toBe('{}');
   });
 
-  function roundTrip(mode: MatcherMode, name: fc.Arbitrary<string>): void {
+  async function roundTrip(mode: MatcherMode, name: fc.Arbitrary<string>): Promise<void> {
     const parser = createMatcherParser(mode);
     const parts = fc.array(fc.tuple(operator, name, anyText), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(parts, (some) => {
         const matchers = some.flatMap((part) => tryMatcher(...part) ?? []);
         const parsed = parser.parseMatchers(matchersToString(matchers), 'test');

@@ -55,7 +55,7 @@ describe('the literals of a pattern', () => {
     expect(literalsOf(pattern)).toEqual(literals);
   });
 
-  it('occur in every string that matches', () => {
+  it('occur in every string that matches', async () => {
     const piece = fc.constantFrom(
       'a',
       'b',
@@ -80,7 +80,7 @@ describe('the literals of a pattern', () => {
       unit: fc.constantFrom('a', 'b', 'A', '.', '|', '2', 'Q'),
       maxLength: 5,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(piece, { maxLength: 7 }),
         fc.array(text, { minLength: 20, maxLength: 20 }),

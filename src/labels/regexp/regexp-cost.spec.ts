@@ -33,14 +33,14 @@ describe('the cost of a regular expression', () => {
     expect(regexpCost(pattern).foldedCodePoints).toBe(count);
   });
 
-  it('bounds the program and the matches of any valid pattern', () => {
+  it('bounds the program and the matches of any valid pattern', async () => {
     const pieces = String.raw`a a b 🙂 . | ( ) (?: (?i) (?P<n> * + ? {0} {2} {3,} {0,2} {,1} {01} [ ] [^ [ab] - [:alpha:] \Q \E \b \z ^ $ \x61 \x{61} \141 \pL \w \ {`;
     const joined = (parts: readonly string[], maxLength: number) =>
       fc.array(fc.constantFrom(...parts), { maxLength }).map((some) => some.join(''));
     const texts = fc.array(joined(['a', 'a', 'b', '🙂', '-', ']', '\n'], 3), { minLength: 10 });
     /** The instructions for failure and for a match. */
     const FIXED_SIZE = 2;
-    fc.assert(
+    await fc.assert(
       fc.property(joined(pieces.split(' '), 6), texts, (pattern, subjects) => {
         const source = `^(?:${pattern})$`;
         const { size } = regexpCost(source);

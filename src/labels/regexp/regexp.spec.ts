@@ -128,9 +128,9 @@ describe('simple patterns bypass the engine', () => {
   const character = fc.constantFrom('a', 'b', '\n', '.', '*', '🙂', '\ud83d', '\ude42', '-');
   const text = fc.array(character, { maxLength: 6 }).map((some) => some.join(''));
 
-  it('the fast path agrees with RE2', () => {
+  it('the fast path agrees with RE2', async () => {
     let simple = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(pattern, fc.array(text, { minLength: 10, maxLength: 10 }), (source, subjects) => {
         const test = simpleTest(source);
         if (test === undefined) return;
@@ -158,8 +158,8 @@ describe('simple patterns bypass the engine', () => {
 });
 
 describe('hostile patterns', () => {
-  it('throw nothing but coded errors', () => {
-    fc.assert(
+  it('throw nothing but coded errors', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: anyCharacter, maxLength: 20 }),
         fc.string({ unit: anyCharacter }),
@@ -183,7 +183,7 @@ describe('hostile patterns', () => {
   });
 });
 
-it('the literal prefilter never changes a result', () => {
+it('the literal prefilter never changes a result', async () => {
   const piece = fc.constantFrom(
     'a',
     'ab',
@@ -213,7 +213,7 @@ it('the literal prefilter never changes a result', () => {
     '}',
   );
   const pattern = fc.array(piece, { minLength: 1, maxLength: 6 }).map((pieces) => pieces.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(
       pattern,
       fc.array(fc.stringMatching(/^[abAB1-]{0,6}$/), { minLength: 20, maxLength: 20 }),

@@ -305,8 +305,8 @@ function naive(
 }
 
 describe('the decision', () => {
-  it('equals the brute-force result after random updates and sweeps', () => {
-    fc.assert(
+  it('equals the brute-force result after random updates and sweeps', async () => {
+    await fc.assert(
       fc.property(
         fc.array(someRule, { maxLength: 4 }),
         fc.array(someStep, { maxLength: 40 }),

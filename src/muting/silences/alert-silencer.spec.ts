@@ -128,7 +128,7 @@ describe('AlertSilencer', () => {
   it('equals the brute-force result after random changes', async () => {
     const run = fc.array(fc.tuple(step, fc.nat(20), fc.nat(LABELS.length - 1)), { maxLength: 25 });
     await fc.assert(
-      fc.asyncProperty(run, async (steps) => {
+      fc.property(run, async (steps) => {
         const { silences } = openSilences({ retentionMs: 20 });
         let nowMs = 1000;
         for (const [change, passes, from] of steps) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type FindAlert, type Incident, isAhead, mergeIncidents, timerOf } from './incident.ts';
 
 /** Far enough apart to exceed the tolerance. */
@@ -48,17 +48,17 @@ function factsOf(merged: Incident): readonly string[] {
 }
 
 describe('mergeIncidents', () => {
-  it('does not depend on order or grouping', () => {
+  it('does not depend on order or grouping', async () => {
     const property = fc.property(incident, incident, incident, (a, b, c) => {
       expect(factsOf(merge(c, merge(b, a), b))).toEqual(factsOf(merge(a, b, c)));
     });
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 
-  it('leaves neither side anything to write', () => {
+  it('leaves neither side anything to write', async () => {
     const property = fc.property(incident, incident, (a, b) => {
       return !isAhead(a, merge(a, b), find) && !isAhead(b, merge(a, b), find);
     });
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 });

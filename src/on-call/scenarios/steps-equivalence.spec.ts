@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
 
@@ -146,7 +146,7 @@ async function notifiedBy(
 }
 
 it('notifies the same people at the same times with steps as with on_call and follow_ups', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(anyStep, { minLength: 1, maxLength: 4 }),
     fc.array(anyEvent, { minLength: 2, maxLength: 7 }),
     async (steps, events) => {

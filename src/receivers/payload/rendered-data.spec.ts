@@ -65,8 +65,8 @@ describe('renderData', () => {
     expect(JSON.parse(render(text))).toBe(text);
   });
 
-  it('parses toJson output identically on the fast path and as YAML', () => {
-    fc.assert(
+  it('parses toJson output identically on the fast path and as YAML', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), (value) => {
         const text = JSON.stringify([value]);
         // The YAML parser rejects this key, to prevent prototype pollution.

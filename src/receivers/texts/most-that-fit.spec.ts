@@ -3,8 +3,8 @@ import { fc } from '../../base/testing/properties.ts';
 import { mostThatFit } from './most-that-fit.ts';
 
 describe('mostThatFit', () => {
-  it('finds the largest count below the total for any limit', () => {
-    fc.assert(
+  it('finds the largest count below the total for any limit', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.nat(6000), (total, limit) => {
         const found = mostThatFit(
           total,

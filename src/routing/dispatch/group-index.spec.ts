@@ -25,8 +25,8 @@ describe('GroupIndex', () => {
     }),
   );
 
-  it('behaves like a Map keyed by route and labels', () => {
-    fc.assert(
+  it('behaves like a Map keyed by route and labels', async () => {
+    await fc.assert(
       fc.property(steps, (taken) => {
         const index = new GroupIndex<number>(2);
         const model = new Map<string, number>();

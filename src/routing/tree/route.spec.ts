@@ -65,7 +65,7 @@ describe('matching', () => {
   it.each([
     ['may go on after a match', fc.boolean()],
     ['never goes on', fc.constant(false)],
-  ])('agrees with a naive walk of a tree that %s', (_name, goesOn) => {
+  ])('agrees with a naive walk of a tree that %s', async (_name, goesOn) => {
     const label = fc.constantFrom('a', 'b', 'c');
     const value = fc.constantFrom('', '1', '2');
     const pattern = fc.constantFrom('', '1|2', '1.*', '1(2|3)?', '.+', '[12]', '.*2');
@@ -83,7 +83,7 @@ describe('matching', () => {
         routes: depth > 1 ? fc.array(route(depth - 1), { maxLength: 3 }) : fc.constant([]),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         route(4),
         fc.dictionary(label, fc.constantFrom('1', '2', '12')),

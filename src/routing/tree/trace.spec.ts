@@ -70,8 +70,8 @@ describe('traceRoutes', () => {
         );
   const labels = fc.dictionary(fc.constantFrom('x', 'y', 'z'), fc.constantFrom('1', '2'));
 
-  it('agrees with match on random trees', () => {
-    fc.assert(
+  it('agrees with match on random trees', async () => {
+    await fc.assert(
       fc.property(routesBelow(3), labels, (children, given) => {
         const tree = new RouteTree(aRoute({ receiver: 'root', routes: children }));
         const set = LabelSet.of(given);

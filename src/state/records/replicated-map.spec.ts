@@ -41,19 +41,19 @@ const aNote = (over: Partial<Note> = {}): Note => ({
 });
 
 describe('a replicated map', () => {
-  it('converges regardless of merge order', () => {
+  it('converges regardless of merge order', async () => {
     const shuffled = notes.chain((records) =>
       fc.tuple(fc.constant(records), fc.shuffledSubarray(records, { minLength: records.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([records, others]) => {
         expect(contents(open(others))).toEqual(contents(open(records)));
       }),
     );
   });
 
-  it('is associative', () => {
-    fc.assert(
+  it('is associative', async () => {
+    await fc.assert(
       fc.property(notes, notes, notes, (a, b, c) => {
         const ab = [...open([...a, ...b]).values()];
         const bc = [...open([...b, ...c]).values()];
@@ -62,8 +62,8 @@ describe('a replicated map', () => {
     );
   });
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(notes, (records) => {
         const map = open(records);
         const before = contents(map);

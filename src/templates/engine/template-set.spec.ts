@@ -241,8 +241,8 @@ describe('for arbitrary input', () => {
     ],
   );
 
-  it('nothing but a TemplateError is thrown', () => {
-    fc.assert(
+  it('nothing but a TemplateError is thrown', async () => {
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
         try {
           render(pieces.join(''), { a: 1 });

@@ -120,7 +120,7 @@ describe('a set of HTML templates', () => {
     ['a URL', '<a href="/', '">', /[\s<>"'`]/],
     ['a string of a script', '<script>f("', '")</script>', /[<>"'`\n\r\u2028\u2029]|\\$/],
     ['a style', '<p style="width:', '">', /[<>"'(;{}]/],
-  ])('keeps text from breaking out of %s', (_where, before, after, never) => {
+  ])('keeps text from breaking out of %s', async (_where, before, after, never) => {
     const set = new HtmlTemplateSet().parse('page', `${before}{{ . }}${after}`);
     const specials = fc.constantFrom(
       '"',
@@ -140,7 +140,7 @@ describe('a set of HTML templates', () => {
     const text = fc.string({
       unit: fc.oneof(specials, fc.string({ unit: anyCharacter, maxLength: 1 })),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(text, (value) => {
         const page = set.execute('page', value);
         expect(page.startsWith(before) && page.endsWith(after)).toBe(true);

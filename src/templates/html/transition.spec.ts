@@ -32,12 +32,12 @@ describe('the context after text', () => {
     }
   });
 
-  it('always consumes the whole text', () => {
+  it('always consumes the whole text', async () => {
     const fragment = fc.constantFrom(
       ...['<', '<a ', '<script>', '</script>', '<style>', '=', '"', "'", '`', '${', '}', '/', '\\'],
       ...['<!--', '-->', '/*', '*/', '\n', 'url(', '&quot;', 'x', ' ', '>', 'onclick=', 'href='],
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fragment, { maxLength: 30 }), (fragments) => {
         const text = fragments.join('');
         let c = START;

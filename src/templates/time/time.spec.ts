@@ -161,11 +161,11 @@ describe('Go time', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('reads back what it prints, in any zone of the tables, to the nanosecond', () => {
+  it('reads back what it prints, in any zone of the tables, to the nanosecond', async () => {
     const names = golden.locations.flatMap(([, name]) => (name === null ? [] : [name]));
     const seconds = fc.integer({ min: -62_135_000_000, max: 253_000_000_000 });
     const nanos = fc.integer({ min: 0, max: 999_999_999 });
-    fc.assert(
+    await fc.assert(
       fc.property(seconds, nanos, fc.constantFrom(...names), (s, n, name) => {
         const time = new GoTime(s, n, zones.load(name));
         const layout = '2006-01-02T15:04:05.999999999Z07:00:00';
@@ -175,9 +175,9 @@ describe('Go time', () => {
     );
   });
 
-  it('prints any layout, as it is where it has no element', () => {
+  it('prints any layout, as it is where it has no element', async () => {
     const time = new GoTime(0, 0, UTC);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), (layout) => {
         const hasElement = readLayout(layout).some(({ kind }) => kind !== 'text');
         if (!hasElement) expect(formatTime(time, layout)).toBe(layout);

@@ -30,8 +30,8 @@ describe('the query of a hash URL', () => {
     expect([...readHashQuery(text)]).toEqual(expected);
   });
 
-  it('round-trips any text', () => {
-    fc.assert(
+  it('round-trips any text', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.array(fc.string()), (name, values) => {
         const read = readHashQuery(queryString({ [name]: values }));
         expect([...read]).toEqual(values.map((value) => [name, value]));

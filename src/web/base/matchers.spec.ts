@@ -65,8 +65,8 @@ describe('the matcher parser of the web UI', () => {
     expect(parseMatchers(text)).toEqual({ kind: 'wrong', problem, at });
   });
 
-  it('round-trips formatted matchers', () => {
-    fc.assert(
+  it('round-trips formatted matchers', async () => {
+    await fc.assert(
       fc.property(fc.array(matcher), (matchers) => {
         const text = `{${matchers.map(formatMatcher).join(',')}}`;
         expect(parseMatchers(text)).toEqual({ kind: 'ok', matchers });
@@ -74,8 +74,8 @@ describe('the matcher parser of the web UI', () => {
     );
   });
 
-  it('never throws, whatever is typed', () => {
-    fc.assert(
+  it('never throws, whatever is typed', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: anyCharacter }), (text) => {
         parseMatchers(text);
       }),

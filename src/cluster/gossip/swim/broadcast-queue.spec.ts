@@ -175,8 +175,8 @@ describe('any sequence of operations', () => {
     fc.record({ kind: fc.constant('prune' as const), max: fc.integer({ min: 0, max: 8 }) }),
   );
 
-  it('matches a naive sorted list and respects the size limit', () => {
-    fc.assert(
+  it('matches a naive sorted list and respects the size limit', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), (operations) => {
         const queue = new BroadcastQueue(20);
         const plain = new PlainQueue();

@@ -116,8 +116,8 @@ function play(
 }
 
 describe('any sequence of inputs', () => {
-  it('never decreases the incarnation of a known member', () => {
-    fc.assert(
+  it('never decreases the incarnation of a known member', async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const highest = new Map<string, number>();
         play(steps, (harness) => {
@@ -134,9 +134,9 @@ describe('any sequence of inputs', () => {
     );
   });
 
-  it('keeps this member alive, and the score, queues and member list within bounds', () => {
+  it('keeps this member alive, and the score, queues and member list within bounds', async () => {
     const limits = { maxMembers: 4, maxUserBroadcasts: 5, maxPendingRelays: 3 };
-    fc.assert(
+    await fc.assert(
       fc.property(history, (steps) => {
         play(
           steps,
@@ -156,8 +156,8 @@ describe('any sequence of inputs', () => {
     );
   });
 
-  it('produces only decodable packets within the size limit', () => {
-    fc.assert(
+  it('produces only decodable packets within the size limit', async () => {
+    await fc.assert(
       fc.property(history, fc.constantFrom('', 'production'), (steps, label) => {
         play(
           steps,
@@ -177,8 +177,8 @@ describe('any sequence of inputs', () => {
     );
   });
 
-  it('declares no member dead before its suspicion times out', () => {
-    fc.assert(
+  it('declares no member dead before its suspicion times out', async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const since = new Map<string, number>();
         play(steps, (harness) => {
@@ -199,8 +199,8 @@ describe('any sequence of inputs', () => {
     );
   });
 
-  it('produces the same effects for the same inputs and seed', () => {
-    fc.assert(
+  it('produces the same effects for the same inputs and seed', async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const once: unknown[] = [];
         const again: unknown[] = [];
@@ -223,8 +223,8 @@ describe('the state of a member', () => {
     end: fc.constantFrom('none' as const, 'dead' as const, 'left' as const),
   });
 
-  it('converges regardless of message order', () => {
-    fc.assert(
+  it('converges regardless of message order', async () => {
+    await fc.assert(
       fc.property(
         lifecycle,
         fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 12, maxLength: 12 }),

@@ -33,7 +33,7 @@ describe('addresses', () => {
     },
   );
 
-  it('round-trips every address', () => {
+  it('round-trips every address', async () => {
     const group = fc.constantFrom(0, 0, 1, 0xff, 0xabcd);
     const property = fc.property(fc.array(group, { minLength: 8, maxLength: 8 }), (groups) => {
       const bytes = Uint8Array.from(groups.flatMap((n) => [n >> 8, n & 0xff]));
@@ -42,7 +42,7 @@ describe('addresses', () => {
       expect(text).toBe(new URL(`http://[${text}]`).hostname.slice(1, -1));
       expect(parseAddress(text)).toEqual(bytes);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it.each([0, 3, 5, 15, 17])('returns undefined for %i bytes', (length) => {

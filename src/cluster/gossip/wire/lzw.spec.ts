@@ -46,7 +46,7 @@ describe('LZW', () => {
     expect(finish(decodeLzw(output, MIB))).toEqual(input);
   });
 
-  it('decodes what it encodes', () => {
+  it('decodes what it encodes', async () => {
     const alphabet = fc.integer({ min: 1, max: 256 });
     const property = fc.property(alphabet, fc.nat(30_000), fc.integer(), (size, length, seed) => {
       let x = seed;
@@ -56,7 +56,7 @@ describe('LZW', () => {
       });
       expect(Buffer.compare(finish(decodeLzw(finish(encodeLzw(input)), MIB)), input)).toBe(0);
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   it('pauses in a long input, and is not disturbed by other messages meanwhile', () => {

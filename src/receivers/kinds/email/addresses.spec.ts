@@ -65,10 +65,10 @@ describe('parseAddresses', () => {
     );
   });
 
-  it('never returns characters that could terminate an SMTP command', () => {
+  it('never returns characters that could terminate an SMTP command', async () => {
     const pieces = fc.constantFrom('a', 'b@c', '@', '<', '>', ',', ';', ':', '"', '\\', '(', ')');
     const others = fc.constantFrom('\r\n', '\n', ' ', '\0', 'ü', 'RCPT TO:', '\u2028');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(pieces, others), { maxLength: 15 }), (parts) => {
         try {
           for (const address of parseAddresses(parts.join(''))) {

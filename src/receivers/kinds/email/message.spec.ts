@@ -182,7 +182,7 @@ describe('composeMessage', () => {
       const pieces = fc.constantFrom('\r\n', 'x'.repeat(40), 'x'.repeat(500), ...spaces);
       const words = fc.constantFrom('Evil: 1', 'a@b.c', '<', '>', '"', '=?utf-8?q?=0AEvil:?=', 'ä');
       const value = fc.array(fc.oneof(pieces, words), { maxLength: 12 });
-      fc.assert(
+      await fc.assert(
         fc.property(value, (parts) => {
           const lines = headerLines({ headers: { [name]: parts.join('') } });
           const known = /^(Message-ID|Date|MIME-Version|Content-Type|[\w-]+): /;

@@ -1,7 +1,7 @@
 // The real pipeline and webhook notifier against a receiver that implements draft-ietf-httpapi-idempotency-key-header.
 import { describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Secret } from '../../../base/secret.ts';
 import {
   contentOf,
@@ -161,7 +161,7 @@ describe('a receiver that implements Idempotency-Key', () => {
       flushes: fc.array(flush, { maxLength: 3 }),
       last: flush,
     });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(change, { minLength: 1, maxLength: 5 }),
       async (changes) => {
         const world = new World();

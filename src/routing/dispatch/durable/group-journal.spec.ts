@@ -133,9 +133,9 @@ describe('GroupJournal', () => {
   });
 });
 
-it('round-trips arbitrary labels through a group row', () => {
+it('round-trips arbitrary labels through a group row', async () => {
   const texts = fc.dictionary(fc.string({ minLength: 1 }), fc.string({ unit: 'grapheme' }));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (labels) => {
       const group = aGroup('', { labels: Pairs.of(labels) });
       expect(groupOf(groupRow(1, group))).toEqual(group);

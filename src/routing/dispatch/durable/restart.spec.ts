@@ -526,7 +526,7 @@ describe('random operation sequences', () => {
 
   it('never repeat a recorded notification, and resolve every notified alert', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 50 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 50 }), async (steps) => {
         clock = new ManualClock();
         start = clock.now();
         notified = [];

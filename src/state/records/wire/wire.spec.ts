@@ -279,23 +279,23 @@ const entry = fc.record<LogRecord>(
 );
 
 describe('for arbitrary input', () => {
-  it('a silence survives a round trip', () => {
-    fc.assert(
+  it('a silence survives a round trip', async () => {
+    await fc.assert(
       fc.property(silence, (it) => {
         expect(decodeMeshSilence(encodeMeshSilence(it))).toEqual(it);
       }),
     );
   });
 
-  it('a notification log entry survives a round trip', () => {
-    fc.assert(
+  it('a notification log entry survives a round trip', async () => {
+    await fc.assert(
       fc.property(entry, (it) => {
         expect(decodeMeshEntry(encodeMeshEntry(it))).toEqual(it);
       }),
     );
   });
 
-  it('the decoders return a result or throw a CodedError', () => {
+  it('the decoders return a result or throw a CodedError', async () => {
     const samples = ['meshSilence25', 'meshEntry25', 'silences34', 'nflog25'].map(goldenBytes);
     const spoilt = fc
       .tuple(
@@ -319,6 +319,6 @@ describe('for arbitrary input', () => {
         }
       }
     };
-    fc.assert(fc.property(anything, check), { numRuns: 3000 });
+    await fc.assert(fc.property(anything, check), { numRuns: 3000 });
   });
 });

@@ -5,8 +5,8 @@ import { formatFloat } from './float.ts';
 const finite = fc.double({ noNaN: true, noDefaultInfinity: true });
 
 describe('floats', () => {
-  it('round-trip with the fewest digits', () => {
-    fc.assert(
+  it('round-trip with the fewest digits', async () => {
+    await fc.assert(
       fc.property(
         finite,
         fc.constantFrom('e' as const, 'f' as const, 'g' as const),
@@ -17,16 +17,16 @@ describe('floats', () => {
     );
   });
 
-  it('round-trip as float32', () => {
-    fc.assert(
+  it('round-trip as float32', async () => {
+    await fc.assert(
       fc.property(fc.float({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(Math.fround(Number(formatFloat(value, 'g', -1, 32)))).toBe(value);
       }),
     );
   });
 
-  it('round-trip with 17 digits', () => {
-    fc.assert(
+  it('round-trip with 17 digits', async () => {
+    await fc.assert(
       fc.property(finite, (value) => {
         expect(Number(formatFloat(value, 'e', 16, 64))).toBe(value);
       }),

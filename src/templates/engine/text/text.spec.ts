@@ -17,8 +17,8 @@ const bytes = fc.oneof(
 );
 
 describe('Go strings', () => {
-  it('round-trip arbitrary bytes', () => {
-    fc.assert(
+  it('round-trip arbitrary bytes', async () => {
+    await fc.assert(
       fc.property(bytes, (given) => {
         const text = fromBytes(given);
         expect(toBytes(text)).toEqual(given);
@@ -43,8 +43,8 @@ describe('Go strings', () => {
 });
 
 describe('string literals', () => {
-  it('round-trip through quoting, with or without ASCII escapes', () => {
-    fc.assert(
+  it('round-trip through quoting, with or without ASCII escapes', async () => {
+    await fc.assert(
       fc.property(bytes, fc.boolean(), (given, ascii) => {
         const text = fromBytes(given);
         expect(goUnquoted(goQuoted(text, ascii))).toBe(text);

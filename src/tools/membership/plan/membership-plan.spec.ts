@@ -274,8 +274,8 @@ describe('random joins and leaves', () => {
       expect(sequences[1]).toEqual(sequences[0]);
   }
 
-  it("give a replacement exactly the leaver's later turns, in every rotation", () => {
-    fc.assert(
+  it("give a replacement exactly the leaver's later turns, in every rotation", async () => {
+    await fc.assert(
       fc.property(
         schedules,
         fc.nat(40 * 48),
@@ -315,8 +315,8 @@ describe('random joins and leaves', () => {
     );
   });
 
-  it('keep the past, the current shift, the handover times and the order, and give nobody two turns in a row', () => {
-    fc.assert(
+  it('keep the past, the current shift, the handover times and the order, and give nobody two turns in a row', async () => {
+    await fc.assert(
       fc.property(
         schedules,
         steps,
