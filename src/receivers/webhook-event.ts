@@ -1,7 +1,12 @@
 import * as z from 'zod/mini';
 import type { Notification } from '../notify/notifier.ts';
 
-export const EVENT_TYPES = ['acknowledged', 'unacknowledged', 'on_call_changed'] as const;
+export const EVENT_TYPES = [
+  'acknowledged',
+  'unacknowledged',
+  'reassigned',
+  'on_call_changed',
+] as const;
 
 const text = z.optional(z.string());
 
@@ -14,6 +19,8 @@ export const webhookEventSchema = z.looseObject({
   by: text,
   comment: text,
   until: text,
+  team: text,
+  person: text,
   schedule: text,
   member: text,
   previous: text,

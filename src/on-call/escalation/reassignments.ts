@@ -25,6 +25,7 @@ type NewReassignment = Omit<Reassignment, 'changedAtMs' | 'clockId'>;
 export class Reassignments {
   readonly #records: RecordCollection<Reassignment>;
   readonly #listeners: (() => void)[] = [];
+  readonly #localListeners: ((records: readonly Reassignment[]) => void)[] = [];
   /** The keys by fingerprint. Records are restored and expire without an event, which changes the size. */
   #index: { readonly keys: ReadonlyMap<string, string[]>; readonly size: number } | undefined;
 
@@ -54,6 +55,11 @@ export class Reassignments {
   /** Calls `listener` when any replica has reassigned or returned an alert. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
+  }
+
+  /** Calls `listener` with the records that this replica has changed in one action. */
+  onLocalChange(listener: (records: readonly Reassignment[]) => void): void {
+    this.#localListeners.push(listener);
   }
 
   /** The last record for each of the alert's targets, including those of earlier firings. Oldest first. */
@@ -102,17 +108,18 @@ export class Reassignments {
   }
 
   async save(records: readonly NewReassignment[]): Promise<void> {
-    const saved = this.#records.save(this.#stamped(records), this.clock.now());
-    this.#notify();
+    const changed = this.#stamped(records);
+    const saved = this.#records.save(changed, this.clock.now());
+    this.#notify(changed);
     await saved;
   }
 
   /** Gives the alerts back to their own chains. */
   markReturned(records: readonly Reassignment[]): void {
     if (records.length === 0) return;
-    for (const each of this.#stamped(records))
-      this.#records.put({ ...each, hasReturned: true }, this.clock.now());
-    this.#notify();
+    const changed = this.#stamped(records.map((each) => ({ ...each, hasReturned: true })));
+    for (const each of changed) this.#records.put(each, this.clock.now());
+    this.#notify(changed);
   }
 
   #stamped(records: readonly NewReassignment[]): readonly Reassignment[] {
@@ -131,7 +138,8 @@ export class Reassignments {
     return keys;
   }
 
-  #notify(): void {
+  #notify(local: readonly Reassignment[] = NONE): void {
+    for (const listener of this.#localListeners) listener(local);
     this.#index = undefined;
     for (const listener of this.#listeners) listener();
   }

@@ -14,6 +14,7 @@ import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { escalationOf } from '../../receivers/texts/escalation-text.ts';
+import { isEvent } from '../../receivers/webhook-event.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hook.test/' }]";
 const MAIN = `
@@ -128,6 +129,22 @@ describe('a reassignment to a team', () => {
       'Escalated from db: returned without an acknowledgement. No answer from dave, erin',
     );
     expect(await until('03:00:00')).toEqual(['02:24:00 bob/push A']);
+  });
+
+  it('tells an event webhook, also when the alerts return', async () => {
+    await start(`${EXTENSIONS}\nevent_webhooks: [{ receiver: web, types: [reassigned] }]`);
+    await reassign('alice', 'db', 'replica lag');
+    await until('02:20:00');
+    await reassign('alice', 'db');
+    await until('02:21:00');
+    const events = engine.notifications.filter(isEvent).map(({ event }) => event);
+    const alerts = [{ labels: { alertname: 'A' } }];
+    expect(events).toMatchObject([
+      { type: 'reassigned', team: 'db', by: 'alice', comment: 'replica lag', alerts },
+      { type: 'reassigned', previous: 'db', alerts },
+      { type: 'reassigned', team: 'db', by: 'alice', alerts },
+    ]);
+    expect(events[1]).not.toHaveProperty('team');
   });
 
   it('sends the resolution to everyone who was paged, and the next firing to the own team', async () => {

@@ -4,6 +4,7 @@ import { CompletenessModule } from '../../../alerts/completeness/completeness.mo
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
+import { EscalationModule } from '../../escalation/escalation.module.ts';
 import { SchedulesModule } from '../../schedules/schedules.module.ts';
 import { AnnouncementsModule } from '../announcements/announcements.module.ts';
 import { EventDispatcher } from './event-dispatcher.ts';
@@ -18,6 +19,7 @@ import { OnCallEvents } from './on-call-events.ts';
     AlertsModule,
     AnnouncementsModule,
     CompletenessModule,
+    EscalationModule,
     GenerationModule,
     RecordsModule,
     SchedulesModule,

@@ -6,6 +6,9 @@ import { MINUTE_MS } from '../../../base/duration.ts';
 import { toTimestamp } from '../../../base/time/time-format.ts';
 import { type Acknowledgement, namedAlerts } from '../../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
+import type { Reassignment } from '../../escalation/reassignment-kind.ts';
+import { Reassignments } from '../../escalation/reassignments.ts';
+import { parseTarget } from '../../escalation/targets.ts';
 import { EventQueue, type NewEvent } from './event-queue.ts';
 
 const MAX_LISTED_ALERTS = 20;
@@ -19,6 +22,7 @@ const MAX_AGE_MS = 15 * MINUTE_MS;
 export class IncidentEvents {
   constructor(
     acknowledgements: Acknowledgements,
+    reassignments: Reassignments,
     private readonly queue: EventQueue,
     private readonly store: AlertStore,
     clock: Clock,
@@ -28,6 +32,16 @@ export class IncidentEvents {
       const aheadMs = record.atMs - (acknowledgements.get(record.id) ?? record).atMs;
       for (const event of eventsOf(record))
         if (event.atMs - aheadMs > clock.now() - MAX_AGE_MS) this.#add(event, namedAlerts(record));
+    });
+    reassignments.onLocalChange((records) => {
+      for (const action of Map.groupBy(
+        records,
+        (each) => `${each.digest} ${each.isHome}`,
+      ).values()) {
+        const [first] = action;
+        const fingerprints = action.map(({ fingerprint }) => fingerprint).sort();
+        if (first !== undefined) this.#add(reassignedEvent(first, fingerprints), fingerprints);
+      }
     });
   }
 
@@ -72,4 +86,20 @@ function* eventsOf(record: Acknowledgement): Generator<NewEvent> {
       atMs: Math.max(endedAtMs, ...owners.map(({ atMs }) => atMs + 1)),
       fields: { type: 'unacknowledged', acknowledgement, previous: record.by },
     };
+}
+
+/** The alerts of one reassignment can return at different times, so they are part of the identity. */
+function reassignedEvent(record: Reassignment, fingerprints: readonly string[]): NewEvent {
+  const { atMs, by, note, hasReturned, isHome, changedAtMs } = record;
+  const { kind, name } = parseTarget(record.target);
+  const isUnanswered = hasReturned && !isHome;
+  return {
+    identity: [atMs, record.target, `${hasReturned}`, ...fingerprints],
+    subject: `reassignment ${fingerprints[0]}`,
+    atMs: changedAtMs,
+    fields: {
+      type: 'reassigned',
+      ...(isUnanswered ? { previous: name } : { [kind]: name, by, comment: note }),
+    },
+  };
 }
