@@ -26,7 +26,6 @@ describe('a saved plan', () => {
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
-    'silence-of-a-delivered-alert-ends-beside-a-new-alert.json': 'early escalation',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
   };
 
