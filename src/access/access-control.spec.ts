@@ -18,7 +18,7 @@ import { NO_SECRETS, readAccessSecrets } from './secrets.ts';
 import { testSessionStore } from './testing/session-store.ts';
 
 const SENDER = '{ to: [anyone], role: sender }';
-const oidc = (issuer: string = 'https://id.example.org'): string =>
+const oidc = (issuer = 'https://id.example.org'): string =>
   `oidc: { issuer: '${issuer}', client_id: a, client_secret_file: s, session_key_file: k }`;
 const ALICE: Identity = { kind: 'oidc', id: 'u1', name: '王芳', groups: ['db'] };
 

@@ -18,7 +18,7 @@ export function parseListenAddress(text: string): ListenAddress {
   const { host, port: portText } = splitHostPort(text, (message) => badListen(text, message));
   if (portText === '') return { host, port: 0, text };
   if (!/^\d+$/.test(portText)) {
-    const named: number | undefined = NAMED_PORTS.get(portText.toLowerCase());
+    const named = NAMED_PORTS.get(portText.toLowerCase());
     if (named !== undefined) return { host, port: named, text };
     throw badListen(text, `listen tcp: lookup tcp/${portText}: unknown port`);
   }

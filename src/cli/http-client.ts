@@ -61,7 +61,7 @@ function streamingFetch(sender: HttpSender): ApiFetch {
           body.push(null);
           respond(response);
         },
-        (error: Error) => body.destroy(error),
+        (error: unknown) => body.destroy(error as Error),
       );
     });
 }

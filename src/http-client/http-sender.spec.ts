@@ -328,7 +328,7 @@ describe('a redirect', () => {
 
   it('to another host drops credentials, even after returning to the first host', async () => {
     const back = await startTestServer();
-    const there: TestServer = await startTestServer((_request, response) => {
+    const there = await startTestServer((_request, response) => {
       response.writeHead(307, { location: `${back.origin}/back` }).end();
     });
     const first = await startTestServer((_request, response) => {

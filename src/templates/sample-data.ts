@@ -21,7 +21,7 @@ export function withoutResolved(notifications: readonly TemplateInput[]): readon
 export function sampleNotifications(
   receiver: string,
   nowMs: number,
-  routeLabels: Pairs = Pairs.empty,
+  routeLabels = Pairs.empty,
 ): readonly TemplateInput[] {
   const notification = (
     reason: string,

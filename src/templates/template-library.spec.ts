@@ -182,11 +182,7 @@ describe('route labels', () => {
 
 describe('the check at load time', () => {
   const samples = sampleNotifications('r', NOW_MS);
-  const check = (
-    template: string,
-    files: Files = {},
-    isHtml: boolean = false,
-  ): readonly unknown[] =>
+  const check = (template: string, files: Files = {}, isHtml = false): readonly unknown[] =>
     finish(library(files).check([{ location: 'here', text: template, isHtml }], samples));
 
   it('reports nothing for valid templates', () => {

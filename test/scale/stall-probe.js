@@ -1,6 +1,7 @@
 // Preloaded into the server. Appends the main thread's CPU time in each long turn of the event loop to a file, in
 // milliseconds. Unlike the loop's delay, that does not depend on the load of the host.
 import { appendFileSync } from 'node:fs';
+import { setInterval } from 'node:timers';
 import { isMainThread } from 'node:worker_threads';
 
 const INTERVAL_MS = 5;

@@ -17,7 +17,7 @@ export function bearer(name: string): Record<string, string> {
   return { authorization: `Bearer ${keyOf(name)}` };
 }
 
-export function basic(user: string, password: string = 'secret'): Record<string, string> {
+export function basic(user: string, password = 'secret'): Record<string, string> {
   return { authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}` };
 }
 

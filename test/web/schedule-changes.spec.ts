@@ -72,7 +72,8 @@ it('offers an absence only for people whose schedules are all in scope', async (
   await page.route(/\/schedules$/, async (route) => {
     const body = await (await route.fetch()).text();
     await route.fulfill({
-      json: JSON.parse(body.replace('"canOverride":true', '"canOverride":false')),
+      contentType: 'application/json',
+      body: body.replace('"canOverride":true', '"canOverride":false'),
     });
   });
   await page.reload();

@@ -32,7 +32,7 @@ describe('in a browser whose clock is wrong', () => {
     await page.getByRole('button', { name: 'Create silence' }).click();
     await page.locator('.badge-active').waitFor();
     const found = await getJson(`${world.server.url}/api/ext/v1/silences?search=ahead`);
-    const [{ startsAt = '', endsAt = '' } = {}] = (found as SilencesResponse).page;
+    const { startsAt = '', endsAt = '' } = (found as SilencesResponse).page[0] ?? {};
     expect((Date.parse(endsAt) - Date.parse(startsAt)) / HOUR_MS).toBeCloseTo(2, 2);
     await page.close();
   });

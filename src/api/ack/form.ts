@@ -79,6 +79,6 @@ function validate({ by, comment }: FormValues, maxCommentLength: number): AckErr
 }
 
 /** Replaces control characters and runs of whitespace with a single space. */
-export function oneLine(text: string = ''): string {
+export function oneLine(text = ''): string {
   return text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\s]+/gu, ' ').trim();
 }

@@ -64,7 +64,7 @@ export class Rejections {
     this.metrics.rejected('no_certificate', endpoint);
     if (!this.#isFirstInInterval([problem])) return;
     // Undefined if the subject is empty, as in SPIFFE certificates.
-    const subject: string | undefined = socket.getPeerX509Certificate()?.subject;
+    const subject = socket.getPeerX509Certificate()?.subject;
     this.#logger.warn('client certificate rejected', {
       address: clientAddress(socket),
       subject: subject?.replaceAll('\n', ', ').slice(0, MAX_LOGGED_SUBJECT_LENGTH),

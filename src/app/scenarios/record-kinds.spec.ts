@@ -234,7 +234,7 @@ interface Replica {
 
 async function start(
   clock: ManualClock,
-  stored: StoredState = NOTHING_STORED,
+  stored = NOTHING_STORED,
   cluster = new ClusterConnection(),
 ): Promise<Replica> {
   const disk = new MemoryDisk();

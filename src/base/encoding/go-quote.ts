@@ -30,7 +30,7 @@ export function goQuote(text: string): string {
  * Escapes one character for a Go literal delimited by `quote`. With `ascii`, non-ASCII characters
  * are escaped too.
  */
-export function goEscaped(character: string, quote: string, ascii: boolean = false): string {
+export function goEscaped(character: string, quote: string, ascii = false): string {
   if (character === quote || character === '\\') return '\\' + character;
   const code = character.codePointAt(0) ?? 0;
   if (code < 0x7f ? code >= 0x20 : !ascii && isGoPrintable(character)) return character;

@@ -19,9 +19,7 @@ export interface ZoneEnvironment {
  * Determines the local time zone as Go does, which differs from Node: `/etc/localtime` is read by
  * content, and `TZ` means UTC if it is empty or neither a path nor a known zone name.
  */
-export function machineZone(
-  { tz, readFile }: ZoneEnvironment = processZoneEnvironment(),
-): Location {
+export function machineZone({ tz, readFile } = processZoneEnvironment()): Location {
   if (tz === undefined) return tryLoad(() => readZoneFile('Local', readFile(LOCAL_TIME))) ?? UTC;
   const given = tz.replace(/^:/, '');
   if (!given.startsWith('/')) return tryLoad(() => databaseZone(given)) ?? UTC;

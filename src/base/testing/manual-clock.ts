@@ -6,7 +6,7 @@ export class ManualClock extends VirtualClock {
   /** Accumulated wall clock jumps. */
   #aheadMs = 0;
 
-  constructor(startMs: number = Date.parse('2026-01-01T00:00:00Z')) {
+  constructor(startMs = Date.parse('2026-01-01T00:00:00Z')) {
     super(startMs, nextEventLoopTurn);
   }
 

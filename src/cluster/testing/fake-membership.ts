@@ -9,7 +9,7 @@ import {
 const NO_META = new Uint8Array();
 
 /** A Tocsin at 10.0.0.`n`. */
-export function member(name: string, n = 1, meta: Uint8Array = OWN_META): ClusterMember {
+export function member(name: string, n = 1, meta = OWN_META): ClusterMember {
   return { name, endpoint: { host: `10.0.0.${n}`, port: 9094 }, meta };
 }
 

@@ -28,7 +28,7 @@ describe.each(cases)('the receiver %s over %s', (kind, protocol, sample) => {
     response.writeHead(response.statusCode, { 'content-type': type }).end(body);
   };
 
-  async function startTestServer(respond: Responder = good): Promise<TestServer> {
+  async function startTestServer(respond = good): Promise<TestServer> {
     return opened.add(await startServer({ protocol, respond }));
   }
 

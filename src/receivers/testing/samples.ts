@@ -18,7 +18,7 @@ import { plainTemplating } from './templating.ts';
 
 export function receiverDeps(
   changes: Partial<HttpSenderDeps> = {},
-  templating: Templating = plainTemplating,
+  templating = plainTemplating,
 ): ReceiverDeps {
   const deps = senderDeps(changes);
   return {

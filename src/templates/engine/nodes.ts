@@ -156,7 +156,7 @@ export interface Tree {
 }
 
 /** A deep copy, optionally renamed. */
-export function copyTree(tree: Tree, name: string = tree.name): Tree {
+export function copyTree(tree: Tree, name = tree.name): Tree {
   return { name, source: tree.source, root: copyNode(tree.root) };
 }
 

@@ -115,7 +115,7 @@ export class TemplateSet {
    * `template.exec` with Go's message, or `template.limit`. `maxSteps` can only lower the set's
    * limit.
    */
-  execute(name: string, data: unknown, maxSteps: number = Infinity): string {
+  execute(name: string, data: unknown, maxSteps = Infinity): string {
     const tree = this.#trees.get(name);
     if (tree === undefined)
       throw new TemplateError('template.exec', `template: no template ${goQuoted(name)}`);

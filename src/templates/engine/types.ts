@@ -152,7 +152,7 @@ export function structOf(fields: readonly Field[]): StructType {
 export function funcOf(
   params: readonly GoType[],
   result: GoType = ANY,
-  variadic: boolean = false,
+  variadic = false,
 ): FuncType {
   const shown = params.map((p, i) => (variadic && i === params.length - 1 ? '...' : '') + p.text);
   const text = `func(${shown.join(', ')}) ${result.text}`;

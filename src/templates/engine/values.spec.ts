@@ -18,7 +18,7 @@ import { GoMap, GoPointer, GoSlice, GoStruct, Scalar, toValue, typeOf, zeroOf } 
 import type { Value } from './values.ts';
 import { TemplateSet } from './template-set.ts';
 
-function shown(value: Value, format: string = '%#v'): string {
+function shown(value: Value, format = '%#v'): string {
   return new TemplateSet().parse('t', `{{printf ${JSON.stringify(format)} .}}`).execute('t', value);
 }
 

@@ -310,13 +310,13 @@ export function zeroOf(type: GoType): Value {
 /** A Go map of strings to strings, or of a named type of that shape. */
 export function stringMap(
   entries: Iterable<readonly [string, string]>,
-  type: MapType = mapOf(STRING, STRING),
+  type = mapOf(STRING, STRING),
 ): GoMap {
   return new GoMap(type, new Map(entries));
 }
 
 /** A `[]string`, or a named type of that shape. */
-export function stringSlice(items: readonly string[], type: SliceType = sliceOf(STRING)): GoSlice {
+export function stringSlice(items: readonly string[], type = sliceOf(STRING)): GoSlice {
   return new GoSlice(type, items);
 }
 
@@ -328,7 +328,7 @@ const MAX_DATA_DEPTH = 200;
  * to `map[string]any` and null to nil. Bigints become `int` and lone surrogates U+FFFD. A `Value`
  * is returned unchanged; other class instances are rejected.
  */
-export function toValue(data: unknown, depth: number = 0): Value {
+export function toValue(data: unknown, depth = 0): Value {
   if (depth > MAX_DATA_DEPTH)
     throw new CodedError('template.data', `data nested deeper than ${MAX_DATA_DEPTH} levels`);
   if (data === undefined || data === null) return undefined;

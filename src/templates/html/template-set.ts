@@ -25,7 +25,7 @@ export class HtmlTemplateSet {
   readonly #escaped = new Map<string, TemplateSet>();
 
   /** Takes ownership of a text template set, with its options, functions and templates. */
-  constructor(set: TemplateSet = new TemplateSet()) {
+  constructor(set = new TemplateSet()) {
     this.#set = set;
   }
 

@@ -2,10 +2,7 @@ import { posix } from 'node:path';
 import type { TemplateFiles } from '../glob.ts';
 
 /** Files in memory, by absolute path; relative paths start at `directory`. */
-export function fileTree(
-  texts: Readonly<Record<string, string>>,
-  directory: string = '/',
-): TemplateFiles {
+export function fileTree(texts: Readonly<Record<string, string>>, directory = '/'): TemplateFiles {
   const resolve = (path: string): string => posix.resolve(directory, path);
   const below = (path: string): readonly string[] => {
     const start = resolve(path) === '/' ? '/' : `${resolve(path)}/`;

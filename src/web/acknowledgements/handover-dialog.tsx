@@ -54,12 +54,8 @@ export function HandoverDialog({ of }: { readonly of: AcknowledgementView }): Re
       submitLabel={t('handover.save')}
       isDisabled={forMs === undefined && comment.trim() === ''}
       onSubmit={() => update(false)}
-      buttons={(submit) =>
-        by !== owner && (
-          <button type="button" className="button" onClick={() => submit(() => update(true))}>
-            {t('handover.takeOver')}
-          </button>
-        )
+      other={
+        by === owner ? undefined : { label: t('handover.takeOver'), onSubmit: () => update(true) }
       }
     >
       <EditQuestion of={editor} ended={t('handover.ended')}>

@@ -81,7 +81,7 @@ export function useStatus(): UseQueryResult<StatusResponse> {
 }
 
 /** The authenticated user. */
-export function useMe(enabled: boolean = true): UseQueryResult<MeResponse> {
+export function useMe(enabled = true): UseQueryResult<MeResponse> {
   return useQuery({
     queryKey: ['me'],
     enabled,

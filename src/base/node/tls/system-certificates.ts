@@ -17,7 +17,7 @@ const DIRECTORIES = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
  * The system's CA certificates as one PEM bundle. Node's bundled certificates are only the fallback, and
  * `NODE_EXTRA_CA_CERTS` adds to either. So does the macOS keychain, unless `SSL_CERT_FILE` is set.
  */
-export function systemCertificates(environment: NodeJS.ProcessEnv = process.env): string {
+export function systemCertificates(environment = process.env): string {
   const system = fromFiles(environment);
   const hasAny = system.some((text) => text.includes('-----BEGIN '));
   const hasKeychain = process.platform === 'darwin' && !environment['SSL_CERT_FILE'];

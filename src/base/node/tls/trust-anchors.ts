@@ -49,7 +49,7 @@ export function anchorsIn(bundle: string): readonly Anchor[] {
  * Omits expired anchors, because OpenSSL stops at the first anchor, whereas Go also tries other paths. If all have
  * expired, they stay, so that the error names the cause.
  */
-export function trustIn(anchors: readonly Anchor[], nowMs: number = Date.now()): Trust {
+export function trustIn(anchors: readonly Anchor[], nowMs = Date.now()): Trust {
   const unexpired = anchors.filter(({ validToMs }) => validToMs >= nowMs);
   const ca = (unexpired.length > 0 ? unexpired : anchors).map(({ pem }) => pem);
   return { ca, allowPartialTrustChain: true };

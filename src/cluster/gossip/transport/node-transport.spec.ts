@@ -43,7 +43,7 @@ interface Member {
 }
 
 async function member(
-  listen: Endpoint = LOOPBACK,
+  listen = LOOPBACK,
   { label = '', clock = new NodeClock() }: { label?: string; clock?: Clock } = {},
 ): Promise<Member> {
   const observer = new RecordingObserver();

@@ -33,7 +33,7 @@ function subscriptionSchema(): Schema<Subscription | undefined> {
   return transform(object(shape), (given, report) => {
     if (given === undefined) return undefined;
     const { receiver = '', schedules = [] } = given;
-    const types = given.types?.filter((each) => each !== undefined) ?? [];
+    const types = given.types ?? [];
     if (receiver === '') report('missing required field "receiver"', { code: 'missing' });
     // Without a default, a type that a later release adds reaches no existing webhook.
     if (types.length === 0) report('missing required field "types"', { code: 'missing' });

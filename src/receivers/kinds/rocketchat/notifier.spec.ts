@@ -25,7 +25,7 @@ const OWN = { token: new Secret('own-token'), token_id: new Secret('own-id'), ch
 function notify(
   { origin }: TestServer,
   settings: GivenSettings = OWN,
-  deps: ReceiverDeps = receiverDeps(),
+  deps = receiverDeps(),
 ): Promise<SendResult> {
   const config = configOf(rocketchatSchema, { api_url: origin, ...settings });
   const notifier = rocketchat.build(config, deps);

@@ -28,7 +28,7 @@ async function startTestServer(body: unknown, status = 200): Promise<TestServer>
 function notify(
   { origin }: Pick<TestServer, 'origin'>,
   settings: GivenSettings = { bot_token: new Secret('12:ab'), chat_id: 7 },
-  deps: ReceiverDeps = receiverDeps(),
+  deps = receiverDeps(),
 ): Promise<SendResult> {
   const config = configOf(telegramSchema, { api_url: origin, ...settings });
   const notifier = telegram.build(config, deps);

@@ -219,7 +219,7 @@ class Life {
   }
 
   /** Crashes, and starts the next process `downtimeMs` later, optionally with other options. */
-  async crash(downtimeMs = 0, options: LifeOptions = this.#options): Promise<Life> {
+  async crash(downtimeMs = 0, options = this.#options): Promise<Life> {
     const disk = this.#die();
     await clock.advance(downtimeMs);
     return new Life(options, disk);

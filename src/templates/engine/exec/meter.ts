@@ -42,7 +42,7 @@ export class Meter {
     this.limits = limits;
   }
 
-  step(frame: Frame, count: number = 1): void {
+  step(frame: Frame, count = 1): void {
     if (!this.#add(count)) throw frame.limitError(this.#exceeded);
   }
 

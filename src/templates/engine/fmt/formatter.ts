@@ -60,7 +60,7 @@ export class Formatter {
   }
 
   /** Writes `text` padded to the width. */
-  pad(text: string, zero: boolean = this.directive.zero): void {
+  pad(text: string, zero = this.directive.zero): void {
     const { width, minus } = this.directive;
     const missing = width === undefined ? 0 : width - runeCount(text);
     if (missing <= 0) this.write(text);

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { copyNode, isEmptyTree, locate, nodeText } from '../nodes.ts';
 import { parse } from './parse.ts';
 
-function rootOf(text: string, keepComments: boolean = false): ReturnType<typeof copyNode> {
+function rootOf(text: string, keepComments = false): ReturnType<typeof copyNode> {
   const tree = parse('t', text, { hasFunction: () => true, keepComments }).get('t');
   if (tree === undefined) throw new Error('no tree');
   return tree.root;

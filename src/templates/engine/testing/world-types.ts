@@ -80,7 +80,7 @@ export const INNER = named(
   }),
 );
 
-export function inner(text: string, num: bigint, hidden: string = ''): GoStruct {
+export function inner(text: string, num: bigint, hidden = ''): GoStruct {
   return new GoStruct(INNER, { Text: text, Num: num, hidden });
 }
 

@@ -5,7 +5,7 @@ import { fromBytes, isEscapedByte, toBytes } from './bytes.ts';
 const PLAIN = /^[ !#-[\]-~]*$/;
 
 /** Go's `strconv.Quote`; with `ascii` its `QuoteToASCII`. */
-export function goQuoted(text: string, ascii: boolean = false): string {
+export function goQuoted(text: string, ascii = false): string {
   if (PLAIN.test(text)) return `"${text}"`;
   let out = '"';
   for (const character of text) out += escapedIn('"', character, ascii);
@@ -13,7 +13,7 @@ export function goQuoted(text: string, ascii: boolean = false): string {
 }
 
 /** Go's `strconv.QuoteRune`. Invalid code points become U+FFFD. */
-export function goQuotedRune(code: number, ascii: boolean = false): string {
+export function goQuotedRune(code: number, ascii = false): string {
   const valid = code >= 0 && code <= 0x10ffff && !(code >= 0xd800 && code <= 0xdfff);
   return `'${escapedIn("'", String.fromCodePoint(valid ? code : 0xfffd), ascii)}'`;
 }

@@ -22,8 +22,8 @@ export interface FormProps {
   /** Disables only `onSubmit`, for example while its data loads. Invalid fields and open questions block every action. */
   readonly isDisabled?: boolean;
   readonly onSubmit: Action;
-  /** Further submit buttons, which run another action. */
-  readonly buttons?: (submit: (action: Action) => void) => ReactNode;
+  /** A second submit button. */
+  readonly other?: { readonly label: string; readonly onSubmit: Action } | undefined;
   readonly children: ReactNode;
 }
 
@@ -31,7 +31,7 @@ export interface FormProps {
 export function Form(
   props: FormProps & { readonly onDone?: () => void; readonly onCancel: () => void },
 ): ReactElement {
-  const { submitLabel, isDangerous = false, isDisabled = false, onSubmit, onDone } = props;
+  const { submitLabel, isDangerous = false, isDisabled = false, onSubmit, onDone, other } = props;
   const t = useT();
   const [form, setForm] = useState<HTMLFormElement | null>(null);
   const [tried, setTried] = useState(false);
@@ -88,7 +88,11 @@ export function Form(
         >
           {submitLabel}
         </button>
-        {props.buttons?.(submit)}
+        {other && (
+          <button type="button" className="button" onClick={() => submit(other.onSubmit)}>
+            {other.label}
+          </button>
+        )}
         <button type="button" className="button" onClick={props.onCancel}>
           {t('cancel')}
         </button>
