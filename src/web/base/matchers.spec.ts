@@ -38,8 +38,6 @@ describe('the matcher parser of the web UI', () => {
     ['a curly quote that a straight one closes', 'a=”b"', [['a', '=', 'b']]],
     ['curly quotes between straight ones as text', 'a="“b”"', [['a', '=', '“b”']]],
     ['curly quotes inside an unquoted value as text', 'a=磁盘“满”', [['a', '=', '磁盘“满”']]],
-    ['an optional parenthesis', 'a=~"\\(?=x"', [['a', '=~', '\\(?=x']]],
-    ['punctuation in a class', 'a=~"[[:alpha:](?!]"', [['a', '=~', '[[:alpha:](?!]']]],
     ['a flag of RE2', 'a=~"(?i)x"', [['a', '=~', '(?i)x']]],
   ] as const)('reads %s', (_, text, expected) => {
     const parsed = parseMatchers(text);
@@ -58,8 +56,6 @@ describe('the matcher parser of the web UI', () => {
     ['no comma', 'a="b" c="d"', 'separator', 6],
     ['an open brace', '{a="b"', 'brace', 6],
     ['something after the brace', '{a="b"}c', 'brace', 7],
-    ['a lookahead', 'a=~"(?!prod).*"', 'lookaround', 3],
-    ['a lookbehind', 'a!~"[a-z]+(?<=b)"', 'lookaround', 3],
     ['a broken pattern', 'a=~"("', 'regexp', 3],
   ])('reports the error and its position: %s', (_, text, problem, at) => {
     expect(parseMatchers(text)).toEqual({ kind: 'wrong', problem, at });

@@ -13,14 +13,10 @@ export type ParsedMatchers =
 
 /** Matcher syntax errors; the UI translates them. */
 export type MatcherProblem =
-  'name' | 'operator' | 'value' | 'quote' | 'separator' | 'brace' | 'regexp' | 'lookaround';
+  'name' | 'operator' | 'value' | 'quote' | 'separator' | 'brace' | 'regexp';
 
 /** An unquoted name or value. Curly single quotes cannot open one, as straight ones cannot. */
 const PLAIN_WORD = /^(?![‘’‚])[^\s{}!=~,\\"'`]+/;
-/** Valid in JavaScript, but not in RE2. */
-const LOOKAROUND = /\(\?<?[=!]/;
-/** Quoted text, an escape or a character class of a regular expression. */
-const LITERAL = /\\Q.*?(?:\\E|$)|\\.|\[\^?\]?(?:\[:\^?\w+:\]|[^\]\\]|\\.)*\]?/gs;
 /** The double quotes that chat apps, word processors and input methods substitute for `"`. */
 const CURLY_QUOTES = /[“”„＂]/g;
 const OPERATOR = /^(=~|!=|!~|=)/;
@@ -153,8 +149,6 @@ class Parser {
     const from = this.#at;
     const value = this.#word('value');
     if (operator.includes('~') && !isRegexp(value)) throw new MatcherSyntaxError('regexp', from);
-    if (operator.includes('~') && LOOKAROUND.test(value.replaceAll(LITERAL, '_')))
-      throw new MatcherSyntaxError('lookaround', from);
     return { name, operator: operator as MatchOperator, value };
   }
 

@@ -10,7 +10,6 @@ export const inputs = {
   'matchers.wrong.quote': 'Missing closing quote',
   'matchers.wrong.separator': 'Expected a comma',
   'matchers.wrong.brace': 'Braces must enclose the whole list',
-  'matchers.wrong.lookaround': 'Lookahead and lookbehind are not supported. To exclude, use !~',
   'matchers.wrong.regexp': 'Invalid regular expression',
 
   'labels.filter': 'Filter by this label',

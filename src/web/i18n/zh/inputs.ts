@@ -10,7 +10,6 @@ export const inputs = {
   'matchers.wrong.quote': '缺少结束引号',
   'matchers.wrong.separator': '两个匹配器之间应有逗号',
   'matchers.wrong.brace': '花括号必须包住整个列表',
-  'matchers.wrong.lookaround': '不支持先行或后行断言。如需排除，请使用 !~',
   'matchers.wrong.regexp': '不是有效的正则表达式',
 
   'labels.filter': '按此标签过滤',
