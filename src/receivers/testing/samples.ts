@@ -10,7 +10,6 @@ import { createHttpSender, tokensOf } from '../../http-client/create-http-sender
 import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
 import { RECEIVER_KINDS, RECEIVERS, type SendingKind } from '../kinds.ts';
-import type { Templating } from '../templating.ts';
 import { configOf } from './configs.ts';
 import type { Buildable, Sample } from './sample.ts';
 import { senderDeps } from './senders.ts';

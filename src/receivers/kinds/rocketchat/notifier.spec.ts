@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
-import type { ReceiverDeps } from '../../deps.ts';
 import type { GivenSettings } from '../../kind-schema.ts';
 import { configOf } from '../../testing/configs.ts';
 import { aNotification } from '../../testing/notifications.ts';
