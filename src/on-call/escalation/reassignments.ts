@@ -3,7 +3,7 @@ import { AlertStore } from '../../alerts/alert-store.ts';
 import { type Alert, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
-import { Clock } from '../../base/clock.ts';
+import { Clock, wallTimeOf } from '../../base/clock.ts';
 import { compareBytewise } from '../../base/compare.ts';
 import { textBytes } from '../../base/memory/heap-shares.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
@@ -26,6 +26,8 @@ export class Reassignments {
   readonly #records: RecordCollection<Reassignment>;
   readonly #listeners: (() => void)[] = [];
   readonly #localListeners: ((records: readonly Reassignment[]) => void)[] = [];
+  /** When this process first read each record, on the monotonic clock. */
+  readonly #firstSeenMs = new WeakMap<Reassignment, number>();
   /** The keys by fingerprint. Records are restored and expire without an event, which changes the size. */
   #index: { readonly keys: ReadonlyMap<string, string[]>; readonly size: number } | undefined;
 
@@ -76,7 +78,7 @@ export class Reassignments {
     const all = this.naming(alert.labels);
     return all === NONE
       ? all
-      : all.filter((each) => hadBegunBy(firingOf(alert), each.firedBeforeMs));
+      : all.filter((each) => hadBegunBy(firingOf(alert), this.#firedBeforeMs(each)));
   }
 
   currentOf(alert: Alert): Reassignment | undefined {
@@ -102,9 +104,15 @@ export class Reassignments {
     return record === undefined ? -Infinity : this.changedAtMs(record) - TIME_TOLERANCE_MS;
   }
 
-  /** Converts the record's time to this replica's clock. */
-  changedAtMs({ changedAtMs, clockId }: Reassignment): number {
-    return changedAtMs + (this.connection.cluster?.link.clocks.skewOfClockMs(clockId) ?? 0);
+  /**
+   * Converts the record's time to this replica's clock. A record was not made after it was first seen, which corrects a clock
+   * that has been set back. While the time is in the future, no notification would count as sent.
+   */
+  changedAtMs(record: Reassignment): number {
+    const skewMs = this.connection.cluster?.link.clocks.skewOfClockMs(record.clockId) ?? 0;
+    const seenMs = this.#firstSeenMs.get(record) ?? this.clock.monotonic();
+    this.#firstSeenMs.set(record, seenMs);
+    return Math.min(record.changedAtMs + skewMs, wallTimeOf(seenMs, this.clock));
   }
 
   async save(records: readonly NewReassignment[]): Promise<void> {
@@ -117,9 +125,20 @@ export class Reassignments {
   /** Gives the alerts back to their own chains. */
   markReturned(records: readonly Reassignment[]): void {
     if (records.length === 0) return;
-    const changed = this.#stamped(records.map((each) => ({ ...each, hasReturned: true })));
+    const changed = this.#stamped(
+      records.map((each) => ({
+        ...each,
+        firedBeforeMs: this.#firedBeforeMs(each),
+        hasReturned: true,
+      })),
+    );
     for (const each of changed) this.#records.put(each, this.clock.now());
     this.#notify(changed);
+  }
+
+  /** By this replica's clock, like the firings that it is compared with. */
+  #firedBeforeMs(record: Reassignment): number {
+    return record.firedBeforeMs + this.changedAtMs(record) - record.changedAtMs;
   }
 
   #stamped(records: readonly NewReassignment[]): readonly Reassignment[] {

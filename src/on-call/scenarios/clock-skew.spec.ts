@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { zabbix } from '../../alerts/sources/testing/messages.ts';
 import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { EscalationRequests } from '../escalation/escalation-requests.ts';
 
 const MINUTE = 60_000;
 const PROBLEM = zabbix({ event_id: '9', event_name: 'Disk' });
@@ -13,6 +14,19 @@ receivers:
   - { name: phone, webhook_configs: [{ url: 'http://127.0.0.1/' }] }`,
   extensions:
     'receivers: [{ name: chat, follow_ups: [{ unless: acknowledged, after: 40s, receiver: phone }] }]',
+};
+const TEAM_FILES = {
+  main: `
+route: { receiver: ops, group_wait: 5s, routes: [{ receiver: db, matchers: [team=db] }] }
+receivers:
+  - { name: ops, webhook_configs: [{ url: 'http://127.0.0.1/' }] }
+  - { name: db, webhook_configs: [{ url: 'http://127.0.0.1/' }] }`,
+  extensions: `
+people: [{ name: alice }, { name: bob }, { name: dave }]
+contact_methods: [{ name: push, webhook_configs: [{ url: 'http://127.0.0.1/' }] }]
+receivers:
+  - { name: ops, escalation: { steps: [{ by: push, to: alice }, { after: 2m, by: push, to: bob }] } }
+  - { name: db, escalation: { steps: [{ by: push, to: dave }] } }`,
 };
 
 let cluster: TestCluster;
@@ -80,6 +94,21 @@ describe.each([2 * MINUTE, -2 * MINUTE])('with a replica whose clock is off by %
     await a.kill();
     await cluster.advance(MINUTE);
     expect(paged()).toEqual(['chat', 'chat', 'phone']);
+  });
+
+  it("a reassignment stops the own team's steps on both, until it returns", async () => {
+    cluster = new TestCluster('gossip', TEAM_FILES);
+    a = await cluster.start('a');
+    b = await cluster.start('b', { skewMs });
+    await cluster.advance(15_000);
+    await post(PROBLEM);
+    const alerts = a.firing.map((alert) => ({ alert, isHome: false }));
+    const details = { digest: '', by: 'alice', target: 'team:db', note: '' };
+    const reassigned = a.parts.app.get(EscalationRequests).reassign(alerts, details);
+    await Promise.all([reassigned, cluster.advance(9 * MINUTE)]);
+    expect(paged()).toEqual(['alice/push', 'dave/push']);
+    await cluster.advance(4 * MINUTE);
+    expect(paged().slice(2)).toEqual(['alice/push', 'bob/push']);
   });
 
   it('a withdrawal on that replica has the right time on both', async () => {

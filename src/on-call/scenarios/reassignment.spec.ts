@@ -7,7 +7,9 @@ import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
 import { EscalationsController } from '../../api/ext/incident-actions/escalations.controller.ts';
 import { ApiError } from '../../api/http/api-error.ts';
 import { Engine } from '../../app/testing/engine.ts';
+import { HOUR_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
@@ -324,6 +326,46 @@ describe('a reassigned incident', () => {
       expect(await until('02:30:00')).toEqual(['02:06:00 wendy/push -A']);
     },
   );
+
+  describe('when the clock is set back by an hour', () => {
+    async function reassignAndSetBack(): Promise<void> {
+      await start();
+      await reassign('alice', 'db');
+      await until('02:02:00');
+      engine.clock.step(-HOUR_MS);
+    }
+
+    it('pages each step once, and returns on time', async () => {
+      await reassignAndSetBack();
+      engine.app.get(WatchedClock).checkForStep();
+      expect(await until('01:30:00')).toEqual([
+        '01:03:00 dave/call A',
+        '01:09:00 erin/push A',
+        '01:19:00 alice/push A',
+        '01:24:00 bob/push A',
+      ]);
+    });
+
+    it('leaves the next firing with the own team', async () => {
+      await reassignAndSetBack();
+      engine.app.get(WatchedClock).checkForStep();
+      engine.resolve('A');
+      await until('01:10:00');
+      engine.fire('A');
+      expect(await until('01:12:00')).toEqual(['01:10:30 alice/push A']);
+    });
+
+    it('pages each step once after a reboot', async () => {
+      await reassignAndSetBack();
+      engine = await engine.crash();
+      expect((await until('01:30:00')).map((line) => line.slice(9))).toEqual([
+        'dave/call A',
+        'erin/push A',
+        'alice/push A',
+        'bob/push A',
+      ]);
+    });
+  });
 
   it('returns immediately when a reload deletes its target', async () => {
     await start();
