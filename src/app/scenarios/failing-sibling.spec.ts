@@ -1,0 +1,65 @@
+// A new alert must not wait for the retries of a resolution, if anybody could be paged meanwhile.
+import { expect, it } from '@jest/globals';
+import { HOUR_MS } from '../../base/duration.ts';
+import type { Notifier } from '../../notify/notifier.ts';
+import { failing } from '../../notify/testing/pipeline-lab.ts';
+import { Engine } from '../testing/engine.ts';
+import { TestCluster } from '../testing/test-cluster.ts';
+
+const HOOK = "webhook_configs: [{ url: 'http://hook.test/' }]";
+
+it('pages a healthy integration after group_wait while another one fails', async () => {
+  const main = `
+route: { receiver: team }
+receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
+  const cluster = new TestCluster('gossip', { main, extensions: '' });
+  const sentAtMs: number[] = [];
+  let isDown = false;
+  let notifiers = 0;
+  const notifierOf = (): Notifier => {
+    const isFirst = notifiers++ === 0;
+    return {
+      notify: async () => {
+        if (isDown && isFirst) return failing(true);
+        sentAtMs.push(cluster.nowMs);
+        return { kind: 'sent' };
+      },
+    };
+  };
+  const replica = await cluster.start('a', { notifierOf });
+  await cluster.advance(30_000);
+  const startsAtMs = cluster.nowMs;
+  const post = (alertname: string, forMs: number, sinceMs = startsAtMs): void =>
+    replica.post({ labels: { alertname }, startsAtMs: sinceMs, endsAtMs: cluster.nowMs + forMs });
+
+  post('A', HOUR_MS);
+  await cluster.advance(60_000);
+  isDown = true;
+  post('B', HOUR_MS);
+  await cluster.advance(340_000);
+  for (const name of ['A', 'B']) post(name, 0);
+  await cluster.advance(540_000);
+  const firedAtMs = cluster.nowMs;
+  post('C', HOUR_MS, firedAtMs);
+  await cluster.advance(40_000);
+  expect(sentAtMs.filter((atMs) => atMs > firedAtMs)).toHaveLength(1);
+});
+
+it('pages a fallback on time while its receiver fails', async () => {
+  const main = `
+route: { receiver: team }
+receivers: [{ name: team, ${HOOK} }, { name: backup, ${HOOK} }]`;
+  const extensions =
+    'receivers: [{ name: team, follow_ups: [{ unless: delivered, after: 1m, receiver: backup }] }]';
+  const engine = await Engine.start({ main, extensions }, '2026-03-02T02:00:00Z');
+  engine.fire('A');
+  await engine.until('02:01:00');
+  engine.cut('team');
+  engine.fire('B');
+  await engine.until('02:07:00');
+  engine.resolve('A B');
+  await engine.until('02:15:40');
+  engine.fire('C');
+  await engine.until('02:18:00');
+  expect(engine.notified.at(-1)).toBe('02:17:10 backup C');
+});
