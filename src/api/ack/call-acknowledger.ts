@@ -77,7 +77,9 @@ export class CallAcknowledger {
     const unknown = call.fingerprints.length - known.length;
     const isFiring = (alert: Alert): boolean => !isResolvedAt(alert, this.clock.now());
     const ongoing = known.filter((alert) => isFiring(alert) || this.#mayBeFlapping(alert));
-    const { open, acknowledged } = this.service.byAcknowledgement(ongoing);
+    const reassigned = this.lookup.reassignedAmong(ongoing, call.groups);
+    const own = ongoing.filter((alert) => !reassigned.has(alert));
+    const { open, acknowledged } = this.service.byAcknowledgement(own);
     const current = open.filter((alert) => this.links.isCurrent(call, alert));
     if (current.length === 0 && unknown > 0) return { outcome: 'unavailable' };
     if (current.length === 0 && open.some(isFiring)) return { outcome: 'stale' };

@@ -24,7 +24,7 @@ export interface LinkedAlerts {
   /** The group labels that the groups share. Empty if they are no longer known. */
   readonly labels: Pairs;
   readonly alerts: readonly Alert[];
-  /** The mutes of the alerts that an answer covers only if the user selects them. */
+  /** The mutes of the alerts that an answer covers only if the user selects them. Empty for a reassigned alert. */
   readonly muted: ReadonlyMap<LabelSet, readonly MuteView[]>;
   /** From `linkedGroup`. */
   readonly groups: ReadonlySet<string>;
@@ -79,6 +79,25 @@ export class LinkedAlertsLookup {
     return { status, alerts, expiredCount };
   }
 
+  /**
+   * Selects the alerts that a reassignment has given to others than the link's recipients, whose answer would stop the
+   * target's escalation. Empty if that is all of them, because the user can then only have meant those.
+   */
+  reassignedAmong(alerts: readonly Alert[], linked: ReadonlySet<string>): ReadonlySet<Alert> {
+    const groups = this.groups.current;
+    const targetOf = (alert: Alert): string | undefined => {
+      const record = groups.escalation?.lastReassignmentOf([alert]);
+      return record?.hasReturned === false ? record.target : undefined;
+    };
+    const reassigned = alerts.filter((alert) => targetOf(alert) !== undefined);
+    if (reassigned.length === 0) return new Set();
+    const own = [...groups.all()]
+      .filter(({ group }) => group.route.reassignedTo && linked.has(linkedGroup(group.key)))
+      .map(({ group }) => group.route.reassignedTo);
+    const away = reassigned.filter((alert) => !own.includes(targetOf(alert)));
+    return new Set(away.length < alerts.length ? away : []);
+  }
+
   /** Several receivers can have the same group, so alerts are deduplicated. */
   *#firing(linked: ReadonlySet<string>): Steps<LinkedAlerts> {
     const { groupKeys, hashes } = yield* this.notified.find(linked);
@@ -103,6 +122,8 @@ export class LinkedAlertsLookup {
       ranked.push({ alert, rank: rankOf(alert) });
     });
     const alerts = (yield* sortedInSteps(ranked, compareBy('severity'))).map(({ alert }) => alert);
+    for (const { labels } of this.reassignedAmong(alerts, linked))
+      muted.set(labels, muted.get(labels) ?? []);
     const isMuted = ({ labels }: Alert): boolean => muted.has(labels);
     return {
       labels: commonPairs([...groupLabels.values()]),

@@ -43,11 +43,12 @@ export function mutedSelection(
   nowMs: number,
 ): Markup | undefined {
   const isMuted = ({ labels }: Alert): boolean => about.muted.has(labels);
-  const count = about.open.filter(isMuted).length;
-  if (count === 0) return undefined;
+  const skipped = about.open.filter(isMuted);
+  if (skipped.length === 0) return undefined;
+  const hasReassigned = skipped.some(({ labels }) => about.muted.get(labels)?.length === 0);
   const offered = about.open.slice(0, MAX_ALERTS).filter(isMuted);
-  return markup`<h2>${texts.muted(count)}</h2>
-<p class="quiet">${texts.mutedEffect}</p>
+  return markup`<h2>${(hasReassigned ? texts.mutedOrReassigned : texts.muted)(skipped.length)}</h2>
+<p class="quiet">${hasReassigned ? texts.reassignedEffect : texts.mutedEffect}</p>
 ${checkboxes(offered, texts.showMore, about, texts, nowMs)}`;
 }
 

@@ -8,6 +8,7 @@ import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { AckLinks } from '../acknowledgements/links.ts';
 import { CallLab } from '../../app/testing/call-lab.ts';
+import { EscalationRequests } from '../escalation/escalation-requests.ts';
 
 const DISK = 'DiskFull/db-1';
 const ONE = 'Acknowledged 1 alert.';
@@ -44,6 +45,22 @@ describe.each(TRANSPORTS)('a key press with %s', (transport) => {
     expect(await lab.pressOne(1)).toBe('Acknowledged 3 alerts.');
     expect(lab.owners).toEqual({ a: 'alice (call)', b: 'alice (call)', c: 'alice (call)' });
   });
+});
+
+it('a key press skips an alert that has been reassigned', async () => {
+  const lab = await ringing(DISK, 'DiskFull/db-2');
+  const { firing, parts } = lab.replica('a');
+  const alerts = firing
+    .filter(({ labels }) => labels.get('instance') === 'db-2')
+    .map((alert) => ({ alert, isHome: false }));
+  const details = { digest: 'd', by: 'alice', target: 'person:bob', note: '' };
+  await Promise.all([
+    parts.app.get(EscalationRequests).reassign(alerts, details),
+    lab.cluster.advance(1000),
+  ]);
+  lab.answer();
+  expect(await lab.pressOne()).toBe(ONE);
+  expect(lab.owners).toEqual(BY_ALICE);
 });
 
 describe('key 2', () => {

@@ -9,6 +9,7 @@ import { ANY_FIRING } from '../../explain/history/past-alerts.ts';
 import { FiringsService } from '../../explain/timeline/firings.service.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { EscalationRequests } from '../escalation/escalation-requests.ts';
 import { NotificationLog } from '../../notify/log/notification-log.ts';
 
 const ROUTE = `'team!="payments"'`;
@@ -39,6 +40,27 @@ async function paged(instances = ['db-1'], replicas = ['a']): Promise<[ExampleTe
   await browser.load();
   return [team, browser];
 }
+
+describe('an answer of the own team after it has reassigned one alert', () => {
+  async function reassigned(): Promise<[ExampleTeam, LinkBrowser]> {
+    const [team, browser] = await paged(['db-1', 'db-2']);
+    const alerts = team
+      .replica(0)
+      .firing.slice(0, 1)
+      .map((alert) => ({ alert, isHome: false }));
+    const details = { digest: 'd', by: 'alice', target: 'person:bob', note: '' };
+    await team.settle(team.replica(0).parts.app.get(EscalationRequests).reassign(alerts, details));
+    return [team, browser];
+  }
+
+  it('covers only the other one on the link page', async () => {
+    const [, browser] = await reassigned();
+    await browser.load();
+    expect(browser.html).toContain('1 alert reassigned or muted');
+    await browser.press('seen');
+    expect(browser.notice).toBe('Acknowledged: 1 alert.');
+  });
+});
 
 describe('a link from before a route edit', () => {
   it.each([
