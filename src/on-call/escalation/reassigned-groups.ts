@@ -5,7 +5,7 @@ import type { Progress } from './advance.ts';
 import type { Chain, Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import type { LiveIncident } from './live-incident.ts';
-import type { FiringAlert } from './read-situation.ts';
+import { type FiringAlert, isStepMuted } from './read-situation.ts';
 import type { Reassignment } from './reassignment-kind.ts';
 import { returnTimes } from './return-times.ts';
 import type { Situation } from './situation.ts';
@@ -83,8 +83,19 @@ export class ReassignedGroups {
       returnTimes(chain, progress, situation, isFallback),
       ([, dueMs]) => (dueMs <= situation.nowMs ? 'due' : 'later'),
     );
-    reassignments.markReturned(due.flatMap(([{ alert }]) => reassignments.currentOf(alert) ?? []));
+    const returning = due.filter(([alert]) => this.#isOwnTeamActive(alert, situation.nowMs));
+    reassignments.markReturned(
+      returning.flatMap(([{ alert }]) => reassignments.currentOf(alert) ?? []),
+    );
     return later.reduce((nextMs, [, dueMs]) => Math.min(nextMs, dueMs), Infinity);
+  }
+
+  /** While time intervals mute all of an alert's own chains, a return would only end the target's repeats. */
+  #isOwnTeamActive({ labels }: FiringAlert, nowMs: number): boolean {
+    const { chains, muters } = this.#deps;
+    return chains.tree
+      .match(labels)
+      .some((route) => chains.find(route) && !isStepMuted({ route }, muters, nowMs));
   }
 
   /** Returns the alerts whose target the configuration no longer has. */

@@ -72,8 +72,8 @@ function callerOf(person: string, scope?: string): Caller {
 }
 
 /** Fires alert A at 02:00, which pages alice, and returns at 02:01. */
-async function start(extensions = EXTENSIONS): Promise<void> {
-  engine = await Engine.start({ main: MAIN, extensions }, '2026-03-02T02:00:00Z', {
+async function start(extensions = EXTENSIONS, main = MAIN): Promise<void> {
+  engine = await Engine.start({ main, extensions }, '2026-03-02T02:00:00Z', {
     history: memoryHistory,
   });
   seen = 0;
@@ -232,6 +232,16 @@ describe('a reassignment to a team', () => {
     for (const each of ['dave/push', 'dave/call', 'erin/push']) engine.cut(each);
     await reassign('alice', 'db');
     expect(await until('02:05:00')).toEqual(['02:03:15 db A', '02:04:00 alice/push A']);
+  });
+
+  it('does not return while a time interval mutes the own team', async () => {
+    const main = `${MAIN.replace('matchers: [team=web] }', '$&, { receiver: ops, mute_time_intervals: [off] }')}
+time_intervals: [{ name: off, time_intervals: [{ times: [{ start_time: '02:10', end_time: '08:00' }] }] }]`;
+    await start(EXTENSIONS, main);
+    await reassign('alice', 'db');
+    await until('02:10:00');
+    expect(await until('07:59:00')).toContainEqual(expect.stringMatching(/^06:.* dave\/push A$/));
+    expect(await until('08:10:00')).toContainEqual(expect.stringContaining('alice/push A'));
   });
 
   it('does not return while the alert is silenced', async () => {
