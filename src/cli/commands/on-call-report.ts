@@ -1,4 +1,3 @@
-import stringWidth from 'string-width';
 import { reportCsv, toHours } from '../../api/ext/schedules/report-csv.ts';
 import type { OnCallReport, OnCallReportRow } from '../../contract/on-call-report.ts';
 import { DEFAULT_WORKING_HOURS } from '../../contract/review-options.ts';
@@ -41,7 +40,7 @@ export const onCallReport = defineCommand({
     );
     const { io } = context;
     io.err(`From ${localTime(report.from)} to ${localTime(report.to)}.\n`);
-    io.out({ text: toTable, json: jsonLine, csv: reportCsv }[flags.format](report));
+    io.out(await { text: toTable, json: jsonLine, csv: reportCsv }[flags.format](report));
     if (report.unknownUntil !== undefined)
       io.err(
         `Warning: the time before ${localTime(report.unknownUntil)} has no record, and is not counted.\n`,
@@ -54,7 +53,8 @@ export const onCallReport = defineCommand({
   },
 });
 
-function toTable({ rows }: OnCallReport): string {
+async function toTable({ rows }: OnCallReport): Promise<string> {
+  const { default: stringWidth } = await import('string-width');
   const hours = (ms: number): string => String(toHours(ms));
   const split = ({ workingMs, nightMs, weekendMs }: OnCallReportRow['onCall']): string =>
     [workingMs, nightMs, weekendMs].map(hours).join(' / ');
