@@ -37,8 +37,13 @@ it('finds the frequent tasks of a server without extensions optional', async () 
     'expected alerts',
     'heap limit',
     'history outage',
+    'moved alerts',
+    'page counts',
     'planned silences',
     'record synchronization',
     'shift notices',
+    'shift record',
+    'shift-quarter expiry',
+    'webhook events',
   ]);
 });
