@@ -19,8 +19,7 @@ import { hasAccess, SIGN_IN_ENDPOINT } from './sign-in.controller.ts';
 
 const SESSION_ENDPOINT = {
   ...SIGN_IN_ENDPOINT,
-  // Anonymous clients can send this body.
-  bodyLimits: { ...EXT_BODY, maxBytes: 16 * 1024 },
+  bodyLimits: EXT_BODY,
   isEnabled: hasAccess,
 } as const;
 

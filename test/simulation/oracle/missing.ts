@@ -81,12 +81,18 @@ function unknownResolutions(
       !conditions.areSeparated(replica, next.replica, [sinceMs, sinceMs]);
     const last = posts.findLastIndex((each) => each.firing && each.sentMs <= atMs);
     const resolutions = posts.slice(last + 1, posts.indexOf(next));
-    const known = deliveries.findLast((each) => each.atMs < next.sentMs && isKnown(each.replica, each.atMs));
-    return known?.firing.includes(id) === true && !resolutions.some(({ replica, sentMs }) => isKnown(replica, sentMs));
+    const known = deliveries.findLast(
+      (each) => each.atMs < next.sentMs && isKnown(each.replica, each.atMs),
+    );
+    return (
+      known?.firing.includes(id) === true &&
+      !resolutions.some(({ replica, sentMs }) => isKnown(replica, sentMs))
+    );
   };
   const wrong = deliveries.filter(
     (each) =>
-      each.resolved.includes(id) && (containing(firing.certainly, each.atMs) !== undefined || isMissedByNext(each)),
+      each.resolved.includes(id) &&
+      (containing(firing.certainly, each.atMs) !== undefined || isMissedByNext(each)),
   );
   return unnoticed(evidence, id, wrong);
 }
