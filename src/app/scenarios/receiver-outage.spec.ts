@@ -114,6 +114,20 @@ describe('an alert that fires and resolves while its receiver is down', () => {
     expect(engine.notified).toEqual(['02:21:30 chat -A B']);
   });
 
+  it('closes an open incident before a new alert pages', async () => {
+    const engine = await Engine.start({ main: main(true), extensions: '' }, '2026-03-02T02:00:00Z');
+    engine.fire('A');
+    await engine.until('02:01:00');
+    engine.cut('chat');
+    engine.fire('B');
+    await engine.until('02:07:00');
+    engine.resolve('A B');
+    await engine.until('02:15:40');
+    engine.fire('C');
+    await engine.until('02:16:20');
+    expect(await recover(engine)).toEqual(['chat A', 'chat -A -B', 'chat C']);
+  });
+
   it('is not sent if it resolved within group_wait', async () => {
     const engine = await Engine.start({ main: main(true), extensions: '' }, '2026-03-02T02:00:00Z');
     engine.cut('chat');
