@@ -104,7 +104,7 @@ const VIEWS: Readonly<Record<string, View>> = {
     ready: '.dialog-groups',
   },
   'a selection': { hash: () => '#/alerts', press: ['[data-select]'], ready: '.selection-bar' },
-  'the help': { hash: () => '#/alerts', press: ['[aria-label^="Keyboard"]'], ready: '.keys' },
+  'the help': { hash: () => '#/alerts', press: ['[aria-label^="Help"]'], ready: '.keys' },
   'an alert': { hash: () => `#/alerts/${fingerprint}`, ready: '.alert-columns' },
   'an alert that nobody knows': { hash: () => '#/alerts/0000000000000000', ready: '.state-icon' },
   notifications: {
