@@ -59,10 +59,15 @@ export async function sendDelete(path: string): Promise<void> {
   await request(path, { method: 'DELETE', headers }, WRITE_TIMEOUT_MS);
 }
 
+/** Whether the server may have applied the request although it failed. */
+export function isLostResponse(error: unknown): boolean {
+  return error instanceof ApiError && error.status === 0;
+}
+
 /** Sends an idempotent request once more if its response is lost. */
 export function withRetry<T>(send: () => Promise<T>): Promise<T> {
   return send().catch((error: unknown) => {
-    if (error instanceof ApiError && error.status === 0) return send();
+    if (isLostResponse(error)) return send();
     throw error;
   });
 }

@@ -4,6 +4,7 @@ import type { PagePreview } from '../../contract/incident-actions.ts';
 import type { ScheduleView } from '../../contract/schedules.ts';
 import { ActionButton } from '../access/action.tsx';
 import { goTo } from '../base/hash-route.ts';
+import { isLostResponse } from '../base/http.ts';
 import { randomId } from '../base/random-id.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -40,10 +41,20 @@ function PageDialog({ schedule }: { readonly schedule: string }): ReactElement {
   const by = useAuthor();
   const [id] = useState(randomId);
   const [message, setMessage] = useState('');
+  // The page may have been sent, and the server rejects its ID with another message.
+  const [isLocked, setLocked] = useState(false);
   const { data: preview, error } = usePagePreview(schedule);
   const who = namesOf(preview?.recipients ?? []);
   const submit = async (): Promise<string> => {
-    const { fingerprint } = await pageTeam(schedule, { id, message, preview: preview?.id, by });
+    const { fingerprint } = await pageTeam(schedule, {
+      id,
+      message,
+      preview: preview?.id,
+      by,
+    }).catch((failure: unknown) => {
+      if (isLostResponse(failure)) setLocked(true);
+      throw failure;
+    });
     // The alert's page shows whether the page was delivered and acknowledged.
     goTo(`#/alerts/${fingerprint}`);
     return t('pageTeam.done', { who });
@@ -62,6 +73,7 @@ function PageDialog({ schedule }: { readonly schedule: string }): ReactElement {
         placeholder={t('pageTeam.placeholder')}
         missing={t('draft.noComment')}
         hasInitialFocus
+        disabled={isLocked}
         onChange={setMessage}
       />
       <AuthorField label={t('action.by')} />
