@@ -93,6 +93,13 @@ describe('passwords only, behind a plain HTTP proxy that strips a prefix and rep
     await accountOf(page, 'emergency').waitFor();
   });
 
+  it("reports a lost response in the user's language", async () => {
+    await open(url, { language: 'zh-CN' });
+    await page.route('**/-/login', (route) => route.abort());
+    await signIn(page, '王芳');
+    expect(await page.locator('.field-error').innerText()).toContain('服务器没有响应');
+  });
+
   it('opens a wall display without a session, and does not reuse its cached password after a sign-out', async () => {
     await open(`${url.replace('//', '//emergency:secret@')}#/status`);
     await page.getByRole('heading', { name: 'Status', level: 1 }).waitFor();

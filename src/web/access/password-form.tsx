@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import type { SignInRequest } from '../../contract/sign-in.ts';
 import { absoluteUrl, ApiError, postJson } from '../base/http.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { useErrorText } from '../ui/form/use-action.ts';
 
 /** The server's sign-in error page links to the form with this query. */
 export const IS_PASSWORD_REQUESTED = window.location.search === '?with=password';
@@ -10,6 +11,7 @@ export const IS_PASSWORD_REQUESTED = window.location.search === '?with=password'
 /** The inputs are uncontrolled, because some password managers fill them without an event. */
 export function PasswordForm(): ReactElement {
   const t = useT();
+  const textOf = useErrorText('failure.unreachable');
   const { mutate, error, isPending, isSuccess } = useMutation({
     mutationFn: ({ elements }: HTMLFormElement) => {
       const valueOf = (name: string): string =>
@@ -56,7 +58,7 @@ export function PasswordForm(): ReactElement {
             ? t('access.wrongPassword')
             : status === 429
               ? t('access.throttled')
-              : t('access.failed', { error: error.message })}
+              : t('access.failed', { error: textOf(error) })}
         </p>
       )}
       <button type="submit" className="button button-primary" aria-disabled={isBusy}>
