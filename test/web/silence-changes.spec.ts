@@ -124,6 +124,11 @@ describe("a machine's silences", () => {
     await open(`#/silences/${(JSON.parse(text) as SilenceView).id}${suffix}`);
   }
 
+  it('do not show the annotation that links them', async () => {
+    await openPair('linked');
+    expect(await page.locator('.facts').innerText()).not.toContain('tocsin/related');
+  });
+
   it('are extended and expired together on request', async () => {
     await openPair('pair');
     await button('+1h').click();

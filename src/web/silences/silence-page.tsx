@@ -38,6 +38,9 @@ function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactEl
   usePageTitle(silence.comment === '' ? undefined : `${t('silence.title')}: ${silence.comment}`);
   const [matchers = [], ...also] = silence.matcherSets;
   const preview = usePreview({ matchers, also, limit: 50 });
+  const annotations = Object.entries(silence.annotations).filter(
+    ([name]) => name !== 'tocsin/related',
+  );
   return (
     <div className="page page-narrow">
       <BackLink to="silences" />
@@ -69,7 +72,7 @@ function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactEl
           <Fact name={t('silence.updated')}>
             <FromNow at={silence.updatedAt} />
           </Fact>
-          {Object.entries(silence.annotations).map(([name, value]) => (
+          {annotations.map(([name, value]) => (
             <Fact key={name} name={visibleText(name)}>
               <LinkedText text={value} />
             </Fact>
