@@ -54,7 +54,7 @@ const CAUSES: Readonly<
   'incomplete history': 'the history is incomplete',
   omitted: 'omitted from the notification by max_alerts or a size limit',
   acknowledgement: 'canceled by an acknowledgement',
-  escalation: 'skipped, because the recipient escalated the alert',
+  escalation: 'skipped, because the alert was escalated or reassigned',
 };
 
 /** Whether a receiver was notified, such as `not notified: delivery failed: status 503`. */

@@ -278,7 +278,7 @@ describe('a call that is canceled', () => {
     const caller = stub<Caller>({ identity: undefined, address: undefined });
     await team.settle(service.escalate(alerts, { ...request, authorize: () => undefined }, caller));
     await team.cluster.advance(2 * MINUTE_MS);
-    const skipped = 'not notified: skipped, because the recipient escalated the alert';
+    const skipped = 'not notified: skipped, because the alert was escalated or reassigned';
     expect(await statesOf(team, 'Latency')).toEqual([undefined, skipped]);
   });
 

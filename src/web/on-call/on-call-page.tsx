@@ -52,7 +52,9 @@ export function OnCallPage({ route }: { readonly route: HashRoute }): ReactEleme
           {schedules.length > 0 && <AbsenceButton schedules={schedules} />}
         </div>
         {schedules.length === 0 && <Empty icon="user" title={t('onCall.none')} />}
-        {conflicts && <ConflictList conflicts={conflicts} schedules={schedules} />}
+        {conflicts && view !== 'past' && view !== 'report' && (
+          <ConflictList conflicts={conflicts} schedules={schedules} />
+        )}
         {orphanedOverrides && <OrphanedOverrides of={orphanedOverrides} />}
         {view === 'report' ? (
           <Report />

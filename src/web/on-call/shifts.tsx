@@ -70,7 +70,7 @@ export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement 
           </button>
         </div>
       ) : (
-        <BackupList shifts={data.shifts} member={member} />
+        <BackupList shifts={withPagedBackups(data)} member={member} />
       )}
     </>
   );

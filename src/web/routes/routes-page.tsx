@@ -72,12 +72,12 @@ function Receivers({ of }: { readonly of: RoutesResponse }): ReactElement {
     <section>
       <h2>{t('routes.receivers')}</h2>
       <Table columns={['routes.receiver', 'routes.integrations']}>
-        {of.receivers.map(({ name, used, integrations }) => (
+        {of.receivers.map(({ name, used, integrations, steps }) => (
           <tr key={name}>
             <th scope="row">{visibleText(name)}</th>
             <td>
               {!used && <span className="soft">{t('routes.unused')}</span>}
-              {used && integrations.length === 0 && (
+              {used && integrations.length === 0 && steps === undefined && (
                 <span className="soft">{t('group.noIntegrations')}</span>
               )}
               {integrations.map(({ integration, index, sendResolved, ...recipient }) => (

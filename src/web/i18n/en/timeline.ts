@@ -15,7 +15,7 @@ export const timeline = {
   'delivery.previous firing': 'was not notified of this firing',
   'delivery.omitted': 'was not notified of this alert',
   'delivery.acknowledgement': 'was not notified: canceled by an acknowledgement',
-  'delivery.escalation': 'was skipped after escalating the alert',
+  'delivery.escalation': 'was skipped, because the alert was escalated or reassigned',
   'delivery.no integrations': 'has no integrations, so nobody is notified',
   'delivery.would': 'would be notified',
   'delivery.wouldNot': 'would not be notified:',

@@ -15,7 +15,7 @@ export const timeline = {
   'delivery.previous firing': '未收到本次触发的通知',
   'delivery.omitted': '未收到此告警的通知',
   'delivery.acknowledgement': '未通知：告警已确认，通知已取消',
-  'delivery.escalation': '已跳过：本人已升级此告警',
+  'delivery.escalation': '已跳过：此告警已升级或转派',
   'delivery.no integrations': '没有配置集成，不通知任何人',
   'delivery.would': '触发时会收到通知',
   'delivery.wouldNot': '触发时不会收到通知：',
