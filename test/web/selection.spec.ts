@@ -124,7 +124,7 @@ it('names the groups that failed, and retries only those', async () => {
   for (const name of ['A', 'B', 'C']) await checkbox(page, name).check();
   const dialog = await openDialog(page, 'Acknowledge 3 alerts');
   await dialog.locator('button[type=submit]').click();
-  await dialog.getByText('Could not acknowledge 1 group.').waitFor();
+  await dialog.getByText('1 group had an error.').waitFor();
   expect(await dialog.getByRole('listitem').allInnerTexts()).toEqual([
     expect.stringMatching(/^A\s+1 alert\s+upstream overloaded$/),
   ]);

@@ -44,7 +44,7 @@ export function SilenceGroupsDialog(source: BatchSource<GroupSilence>): ReactEle
     send({
       request: create,
       report: ({ length: n }) => showToast('good', t('silenceGroups.done', { n })),
-      failure: ({ length: n }) => t('silenceGroups.failed', { n }),
+      failure: ({ length: n }) => t('group.errors', { n }),
     });
   const time = formatDuration(durationMs, language);
   return (

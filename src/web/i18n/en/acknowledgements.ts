@@ -1,6 +1,4 @@
 export const acknowledgements = {
-  'acknowledge.failed': 'Could not acknowledge {n} groups.',
-  'acknowledge.failed_one': 'Could not acknowledge 1 group.',
   'acknowledge.new': '({n} new)',
   'acknowledge.title': 'Acknowledge {n} alerts',
   'acknowledge.title_one': 'Acknowledge 1 alert',

@@ -172,6 +172,8 @@ export const alerts = {
   'group.paused': 'waiting …',
   'group.nextFlush': 'Next check in',
   'group.noIntegrations': 'No integrations: nobody is notified',
+  'group.errors': '{n} groups had an error.',
+  'group.errors_one': '1 group had an error.',
 
   'timer.groupWaitMs': 'wait {time}',
   'timer.groupIntervalMs': 'interval {time}',

@@ -66,8 +66,6 @@ export const silences = {
   'silenceGroups.confirm_one': 'Create 1 silence for {time}',
   'silenceGroups.done': '{n} silences created',
   'silenceGroups.done_one': '1 silence created',
-  'silenceGroups.failed': 'Could not silence {n} groups.',
-  'silenceGroups.failed_one': 'Could not silence 1 group.',
 
   'audit.title': 'History',
   'audit.what': 'Action',

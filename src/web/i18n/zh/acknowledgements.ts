@@ -1,6 +1,4 @@
 export const acknowledgements = {
-  'acknowledge.failed': '{n} 个分组确认失败。',
-  'acknowledge.failed_one': '1 个分组确认失败。',
   'acknowledge.new': '（新增 {n} 条）',
   'acknowledge.title': '确认 {n} 条告警',
   'acknowledge.title_one': '确认 1 条告警',

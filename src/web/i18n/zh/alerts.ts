@@ -172,6 +172,8 @@ export const alerts = {
   'group.paused': '等待中',
   'group.nextFlush': '距下次检查',
   'group.noIntegrations': '该接收者不通知任何人',
+  'group.errors': '{n} 个分组出错。',
+  'group.errors_one': '1 个分组出错。',
 
   'timer.groupWaitMs': '等待 {time}',
   'timer.groupIntervalMs': '间隔 {time}',

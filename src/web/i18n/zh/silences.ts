@@ -64,8 +64,6 @@ export const silences = {
   'silenceGroups.confirm_one': '创建 1 个静默，持续 {time}',
   'silenceGroups.done': '已创建 {n} 个静默',
   'silenceGroups.done_one': '已创建 1 个静默',
-  'silenceGroups.failed': '{n} 个分组静默失败。',
-  'silenceGroups.failed_one': '1 个分组静默失败。',
 
   'audit.title': '操作记录',
   'audit.what': '操作',
