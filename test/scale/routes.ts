@@ -59,6 +59,9 @@ const REQUESTS: Readonly<Record<string, Sample<Request>>> = {
   'POST /acknowledgements': async (samples) => ({
     body: { alerts: await samples.fingerprints(), by },
   }),
+  'POST /acknowledgements/preview': async (samples) => ({
+    body: { remove: (await samples.acknowledgement()).id },
+  }),
   'DELETE /acknowledgements/{id}/alerts/{fingerprint}': async (samples) => {
     const { id, alerts } = await samples.acknowledgement();
     return { path: `/acknowledgements/${id}/alerts/${alerts[0]}` };
