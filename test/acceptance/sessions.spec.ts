@@ -81,7 +81,7 @@ describe('with passwords only', () => {
   it.each([
     [{ user: 'emergency' }, 400],
     [{ ...LOGIN, password: 'x'.repeat(1001) }, 400],
-    [{ ...LOGIN, password: 'x'.repeat(20_000) }, 413],
+    [{ ...LOGIN, password: 'x'.repeat(1024 * 1024) }, 413],
     [{ ...LOGIN, password: 'wrong' }, 401],
     [{ ...LOGIN, user: 'nobody' }, 401],
   ])('invalid sign-in %# starts no session', async (body, expected) => {
