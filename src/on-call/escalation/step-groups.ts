@@ -1,5 +1,6 @@
 import { type Alert, isResolvedAt, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
@@ -90,6 +91,21 @@ export class StepGroups {
       return arrival !== undefined && !state.isOutsideIntervals && !state.isDelivered(alert);
     };
     if (situation.alerts.some(isWaiting)) this.#groups.flushSoon(live.group);
+  }
+
+  /**
+   * "Deferral": flushes a step whose time intervals have opened, and returns when to check again. Time intervals change only on
+   * the minute.
+   */
+  resumeDeferred(incident: LiveIncident, step: Step, situation: Situation<FiringAlert>): number {
+    const { gapEndedAtMs, isOutsideIntervals } = situation.stateOf(step);
+    const isDeferred = (alert: FiringAlert): boolean =>
+      !alert.isMuted &&
+      !alert.isAcknowledged &&
+      arrivalOf(incident.facts.get(step.id), alert, gapEndedAtMs)?.kind === 'deferred';
+    if (!situation.alerts.some(isDeferred)) return Infinity;
+    if (!isOutsideIntervals) this.resume(incident, step, situation);
+    return (Math.floor(situation.nowMs / MINUTE_MS) + 1) * MINUTE_MS;
   }
 
   /** Returns a test of whether a later step's group holds an alert. */
