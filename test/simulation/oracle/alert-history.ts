@@ -32,7 +32,9 @@ export interface AlertHistory {
   readonly held: readonly Interval[];
   /** The periods of `held` that a resend ends. For the receivers, the firing continues through them. */
   readonly bridged: readonly Interval[];
-  /** When its problem outlasts a restart of its sender, which has not fired it again yet. */
+  /** When its sender has restarted while it was firing, and has not posted it since. */
+  readonly forgotten: readonly Interval[];
+  /** The part of `forgotten` in which its problem continues. */
   readonly interrupted: readonly Interval[];
   readonly muted: Periods;
   /** The part of `muted.possibly` that is due to its route's time interval, which also withholds resolutions. */
@@ -77,7 +79,7 @@ export function alertHistories(circumstances: Circumstances): AlertHistory[] {
     return {
       ...alert,
       escalates: severity === 'critical' && plan.settings.escalation !== undefined,
-      interrupted: interruptionsOf(alert.id, postsById.get(alert.id) ?? [], plan),
+      ...interruptionsOf(alert.id, postsById.get(alert.id) ?? [], plan),
       muted: mutePeriods(groupOf(alert.id), inhibitor?.firing, circumstances),
       offHours: offHoursOf(groupOf(alert.id), circumstances),
       acknowledged: acknowledgedPeriods(alert.id, alert.firing, circumstances),
@@ -227,22 +229,26 @@ function holdsOf(
   return { held, bridged };
 }
 
-function interruptionsOf(id: string, posts: readonly Post[], plan: Plan): Interval[] {
-  const periods = plan.senders.flatMap((sender) => {
+function interruptionsOf(
+  id: string,
+  posts: readonly Post[],
+  plan: Plan,
+): Pick<AlertHistory, 'forgotten' | 'interrupted'> {
+  const forgotten: Interval[] = [];
+  const interrupted: Interval[] = [];
+  for (const sender of plan.senders) {
     const problems = sender.alerts.find((each) => each.id === id)?.firing ?? [];
     const own = posts.filter(({ senderName }) => senderName === sender.name);
-    return restartsOf(plan, sender).flatMap(([fromMs]): Interval[] => {
+    for (const [fromMs] of restartsOf(plan, sender)) {
+      if (own.findLast(({ sentMs }) => sentMs <= fromMs)?.firing !== true) continue;
+      const { acceptedMs: postedMs = Infinity } =
+        own.find(({ sentMs, acceptedMs }) => sentMs > fromMs && acceptedMs !== undefined) ?? {};
+      forgotten.push([fromMs, postedMs]);
       const [, endMs] = containing(problems, fromMs) ?? [];
-      const wasFiring = own.findLast(({ sentMs }) => sentMs <= fromMs)?.firing === true;
-      const next = own.find(
-        ({ sentMs, acceptedMs }) => sentMs > fromMs && acceptedMs !== undefined,
-      );
-      return wasFiring && endMs !== undefined
-        ? [[fromMs, Math.min(endMs, next?.acceptedMs ?? Infinity)]]
-        : [];
-    });
-  });
-  return union(periods);
+      if (endMs !== undefined) interrupted.push([fromMs, Math.min(endMs, postedMs)]);
+    }
+  }
+  return { forgotten: union(forgotten), interrupted: union(interrupted) };
 }
 
 function laterStarts(periods: readonly Interval[]): number[] {
@@ -255,14 +261,19 @@ function afterResolutions(posts: readonly Post[]): number[] {
     .map(({ sentMs }) => sentMs);
 }
 
-/** If the requests without a response were lost, the alert has expired between two accepted ones. */
+/**
+ * If the requests without a response were lost, the alert has expired between two accepted ones. If they were only delayed, as
+ * by a pause, they can fire it again as soon as it has expired.
+ */
 function afterExpiries(posts: readonly Post[]): number[] {
-  const accepted = posts.filter(({ firing, acceptedMs }) => firing && acceptedMs !== undefined);
-  return accepted
-    .filter(
-      ({ sentMs }, i) => i > 0 && accepted.slice(0, i).every(({ endsAtMs }) => endsAtMs < sentMs),
-    )
-    .map(({ sentMs }) => sentMs);
+  const firing = posts.filter((each) => each.firing);
+  const accepted = firing.filter(({ acceptedMs }) => acceptedMs !== undefined);
+  return accepted.slice(1).flatMap(({ sentMs }, i) => {
+    const expiredMs = Math.max(...accepted.slice(0, i + 1).map(({ endsAtMs }) => endsAtMs));
+    if (sentMs <= expiredMs) return [];
+    const isDelayed = firing.some((each) => each.sentMs < sentMs && expiredMs < each.endsAtMs);
+    return isDelayed ? [expiredMs, sentMs] : [sentMs];
+  });
 }
 
 function missingHeartbeat(

@@ -263,7 +263,8 @@ function repairs(
  * Whether the sender of `later` can know that the receiver accepted a request. It cannot without a response, or if the
  * replica crashed with it. It must wait for a peer's response, but for no more than the contract's five seconds.
  */
-function isConfirmedFor({ conditions }: Evidence, request: Delivery, later: Delivery): boolean {
+function isConfirmedFor(evidence: Evidence, request: Delivery, later: Delivery): boolean {
+  const { conditions } = evidence;
   const { replica, atMs, respondedMs } = request;
   if (respondedMs === undefined) return false;
   if (
@@ -271,12 +272,22 @@ function isConfirmedFor({ conditions }: Evidence, request: Delivery, later: Deli
     undefined
   )
     return false;
-  return !overtakes(later, request);
+  return !overtakes(evidence, later, request);
 }
 
-function overtakes(later: ReceiverRequest, pending: ReceiverRequest): boolean {
-  const hasWaited = later.atMs - pending.atMs >= SLACK_MS - LATENCY_MS;
-  return hasWaited && (pending.closedMs ?? Infinity) > later.atMs - LATENCY_MS;
+/** From `clustering.md`: all waits before an attempt share one budget, so those for a peer's failed requests count too. */
+function overtakes(
+  { contract, deliveries, rejections }: Evidence,
+  later: ReceiverRequest,
+  pending: ReceiverRequest,
+): boolean {
+  if ((pending.closedMs ?? Infinity) <= later.atMs - LATENCY_MS) return false;
+  const failures = [...rejections, ...deliveries.filter((each) => each.respondedMs === undefined)]
+    .filter((each) => isSameTarget(each, later))
+    .filter(({ atMs }) => later.atMs - contract.flushMs < atMs && atMs < pending.atMs);
+  const ownMs = failures.filter((each) => each.replica === later.replica).map(({ atMs }) => atMs);
+  const awaitedMs = failures.map(({ atMs }) => atMs).filter((atMs) => atMs > Math.max(...ownMs));
+  return later.atMs - Math.min(pending.atMs, ...awaitedMs) >= SLACK_MS - LATENCY_MS;
 }
 
 /** A stalled replica may neither respond to its peers, nor read what they have sent. */
@@ -302,7 +313,7 @@ function wereConcurrent(evidence: Evidence, a: ReceiverRequest, b: ReceiverReque
   const during: Interval = [first.atMs, second.atMs];
   if (a.replica === b.replica) return false;
   return (
-    overtakes(second, first) ||
+    overtakes(evidence, second, first) ||
     evidence.conditions.areSeparated(a.replica, b.replica, during) ||
     isEitherStalled(evidence, first, second, during)
   );
@@ -310,8 +321,11 @@ function wereConcurrent(evidence: Evidence, a: ReceiverRequest, b: ReceiverReque
 
 /** Whether two requests give one receiver different states of one group. */
 function differs(a: ReceiverRequest, b: ReceiverRequest): boolean {
-  const isSameTarget = a.integration === b.integration && a.groupKey === b.groupKey;
-  return isSameTarget && String(a.firing) !== String(b.firing);
+  return isSameTarget(a, b) && String(a.firing) !== String(b.firing);
+}
+
+function isSameTarget(a: ReceiverRequest, b: ReceiverRequest): boolean {
+  return a.integration === b.integration && a.groupKey === b.groupKey;
 }
 
 /** A replica's first retry after a lost response lets the receiver drop the duplicate. Later ones may replace the key. */

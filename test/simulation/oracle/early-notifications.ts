@@ -71,13 +71,18 @@ function isBeforeGroupInterval(
   previous: Delivery,
   { atMs, replica, integration, firing }: Delivery,
 ): boolean {
-  const { plan, conditions } = evidence;
+  const { plan, conditions, contract } = evidence;
   if (previous.replica !== replica || previous.firing.length === 0) return false;
   // Another replica's flush may have ended the group while that message waited.
   const hasEnded = members.every((each) => !containing(each.firing.certainly, previous.atMs));
   if (plan.replicas > 1 && hasEnded) return false;
   const isStep = hasSteps(plan) && !isAudit(integration);
   if (isStep && firing.some((id) => !previous.firing.includes(id))) return false;
+  // A follower's message also lists an alert that joined during its peer wait, and that reaches the step only afterwards.
+  const peerWait: Interval = [previous.atMs - contract.peerWaitMs, previous.atMs];
+  const hasJoined = ({ id, firing: { possibly } }: AlertHistory): boolean =>
+    firing.includes(id) && possibly.some(([fromMs]) => containing([peerWait], fromMs));
+  if (isStep && members.some(hasJoined)) return false;
   const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
   if (mayReplaceResolution(evidence, members, previous, flushMs)) return false;
   // The first step also restarts for the alerts that later steps do not match.

@@ -239,12 +239,20 @@ function omissions(evidence: Evidence, incident: Incident, { integration }: Step
     const waits = union([...conditions.receiverOutages(integration), ...deferrals], SLACK_MS);
     const [engagedMs = flushMs] = waits.find((each) => overlaps(each, [flushMs, atMs - 1])) ?? [];
     const flush: Interval = [Math.min(engagedMs, flushMs), atMs];
+    // Before a route edit merged the groups, the step was reached by another incident.
+    if (
+      !members.some(
+        ({ alert, belongs }) => firing.includes(alert.id) && covers([belongs.certainly], flush),
+      )
+    )
+      return [];
     return members
       .filter(({ alert, belongs }) => {
         const waiting = within(certainlyWaiting(evidence, alert, integration), belongs.certainly);
         const notified = notifiedPeriods(evidence, 'team/0', alert);
         return (
           !firing.includes(alert.id) &&
+          !overlapsAny(flush, alert.forgotten) &&
           !missesResumedRetry(evidence, alert, delivery, previous) &&
           covers(waiting, flush) &&
           covers(notified, flush) &&
