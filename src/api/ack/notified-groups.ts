@@ -26,8 +26,8 @@ export interface Notified {
 }
 
 /**
- * Finds the alerts that were notified under a group key, which a route edit can change. The notification log lists them, also
- * for links from earlier releases. A log entry expires before its link, so the alerts that an edit has moved are stored too.
+ * Finds the alerts that were notified under a group key, which a route edit can change. The notification log lists them, so a
+ * link needs no list of its own. A log entry expires before its link, so the alerts that an edit has moved are stored too.
  */
 @Injectable()
 export class NotifiedGroups {
