@@ -51,9 +51,13 @@ export function notifiedPeriods(
   integration: string,
   alert: AlertHistory,
 ): Interval[] {
+  const deliveries = deliveriesOf(evidence, integration, alert.id);
+  // A page that is in flight as the acknowledgement ends is that of the restart.
+  const inFlight = deliveries.map(({ atMs, closedMs = atMs }): Interval => [atMs, closedMs]);
+  const restartsMs = alert.acknowledged.restarts.map(([fromMs]) => fromMs);
   const endsMs = [
     ...(alert.escalates && !isAudit(integration)
-      ? alert.acknowledged.restarts.map(([fromMs]) => fromMs)
+      ? restartsMs.filter((atMs) => !containing(inFlight, atMs))
       : []),
     ...(sendsResolved(evidence.plan, integration)
       ? []
@@ -61,7 +65,7 @@ export function notifiedPeriods(
         ? closedGroupsMs(evidence, integration, alert)
         : unsentResolutionsMs(evidence, alert)),
   ];
-  return periodsOf(deliveriesOf(evidence, integration, alert.id), alert.id, endsMs);
+  return periodsOf(deliveries, alert.id, endsMs);
 }
 
 /** Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved. */

@@ -8,7 +8,15 @@ import {
   sendsResolved,
   stepOptionsOf,
 } from '../configuration.ts';
-import { containing, covers, type Interval, overlapsAny, within, without } from '../intervals.ts';
+import {
+  containing,
+  covers,
+  type Interval,
+  overlaps,
+  overlapsAny,
+  within,
+  without,
+} from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -235,14 +243,16 @@ function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] 
   const { contract, conditions, plan } = evidence;
   const { afterMs = Infinity } = plan.settings.escalation ?? {};
   if (!alert.escalates) return [];
+  const pauses = plan.replicas === 1 ? conditions.periodsOf('freeze') : [];
   return escalationIntegrations(plan).flatMap((integration, level) => {
-    // Each step gets its full time, so downtime that delays the first escalation delays the next one too.
+    // Each step gets its full time, so a downtime or pause that delays one notification delays the next one too.
     const dueMs = (fromMs: number): number => {
-      const startMs = contract.deadlineMs(fromMs, { waitMs: flushWaitMs(evidence, alert, fromMs) });
-      return conditions.endWithDowntimeMs([
-        fromMs,
-        startMs + (level + 1) * afterMs + contract.skewMs,
-      ]);
+      let atMs = contract.deadlineMs(fromMs, { waitMs: flushWaitMs(evidence, alert, fromMs) });
+      for (let step = 0; step <= level; step++) {
+        const [, resumedMs = 0] = pauses.findLast((each) => overlaps(each, [fromMs, atMs])) ?? [];
+        atMs = Math.max(atMs, resumedMs) + afterMs;
+      }
+      return conditions.endWithDowntimeMs([fromMs, atMs + contract.skewMs]);
     };
     const due = certainlyOpen(alert)
       .map(([fromMs, toMs]): Interval => [dueMs(fromMs), toMs])
