@@ -152,7 +152,6 @@ function causeOf(
   const accepted = posts.filter(
     (each) => each.id === id && (each.acceptedMs ?? Infinity) < recently[0],
   );
-  if (resolved.includes(id) && expiresInPause(evidence, id, atMs)) return 'stalled sender';
   const isExpiry =
     accepted.findLast(
       (each) => !conditions.areSeparated(each.replica, replica, [each.sentMs, each.sentMs]),
@@ -174,15 +173,6 @@ function causeOf(
       !conditions.areSeparated(each.replica, replica, since),
   );
   return conditions.isPartitioned(recently) && (hasLostDisk || !wasTold) ? 'partition' : undefined;
-}
-
-/** As in Alertmanager, a server without a cluster flushes as soon as it resumes, before it reads the resends in its socket. */
-function expiresInPause({ plan, posts, conditions }: Evidence, id: string, atMs: number): boolean {
-  if (plan.replicas > 1 || plan.database || plan.settings.gossipsAlone === true) return false;
-  return conditions.periodsOf('freeze').some(([fromMs, toMs]) => {
-    const last = posts.findLast((each) => each.id === id && (each.acceptedMs ?? Infinity) < fromMs);
-    return (last?.endsAtMs ?? Infinity) < toMs && toMs <= atMs && atMs < toMs + SLACK_MS;
-  });
 }
 
 /** Whether a cut-off replica pages only alerts whose resolution a peer has sent, and logged in the shared database. */

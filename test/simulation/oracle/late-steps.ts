@@ -226,16 +226,22 @@ function omissions(evidence: Evidence, incident: Incident, { integration }: Step
   );
   return [...announcements].flatMap((delivery) => {
     const { atMs, firing, groupKey } = delivery;
-    // A retry lists the alerts for which the step was reached. So does a step that has waited for the phone or its hours.
+    // A retry lists the alerts for which the step was reached. So does a step that has waited for the phone or its hours,
+    // and for the end of a mute after them.
     const previous = deliveries.findLast(
       (each) => each.integration === integration && each.groupKey === groupKey && each.atMs < atMs,
     );
     const isRepeated = hasFailedCall(evidence, incident, integration, [previous?.atMs ?? 0, atMs]);
     if (isRepeated || !contract.isHealthy([atMs, atMs])) return [];
     const flushMs = conditions.earliestFlushMs(delivery);
-    const deferrals = conditions
-      .offDuty(integration)
-      .map(([fromMs, toMs]): Interval => [fromMs, toMs + contract.flushMs]);
+    const offDuty = conditions.offDuty(integration);
+    const mutes = members
+      .flatMap(({ alert }) => alert.muted.possibly)
+      .filter((each) => overlapsAny(each, offDuty));
+    const deferrals = [...offDuty, ...mutes].map(([fromMs, toMs]): Interval => [
+      fromMs,
+      toMs + contract.flushMs,
+    ]);
     const waits = union([...conditions.receiverOutages(integration), ...deferrals], SLACK_MS);
     const [engagedMs = flushMs] = waits.find((each) => overlaps(each, [flushMs, atMs - 1])) ?? [];
     const flush: Interval = [Math.min(engagedMs, flushMs), atMs];
