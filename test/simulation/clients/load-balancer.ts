@@ -58,7 +58,7 @@ export class LoadBalancer {
       schedule.after(REQUEST_TIMEOUT_MS, () => resolve(undefined));
       if (faults.has('posts are lost', replica.number)) return;
       const latencyMs = 1 + 39 * this.#draw(replica.name);
-      schedule.after(Math.max(latencyMs, faults.backlogMs(replica.number)), () => {
+      schedule.after(latencyMs + faults.backlogMs(replica.number), () => {
         const isListening = replica.receive((process) => {
           handle(process, { isAbandoned: schedule.nowMs > timeoutAtMs }).then(
             (body) => resolve({ body }),

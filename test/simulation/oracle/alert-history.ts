@@ -161,8 +161,12 @@ function firingPeriods(
     const resolutions = resolving
       .filter(([j, each]) => j > i || (!isOwn(each) && each.sentMs > post.sentMs - REPLICATION_MS))
       .map(([, each]) => each);
+    // As in Alertmanager, the requests that have queued up during a stall take effect in any order.
+    const [, readMs = -Infinity] = containing(conditions.stallsOf(post.replica), post.sentMs) ?? [];
     const resolvedMs = Math.min(
-      ...resolutions.filter(isOwn).map((each) => effectiveMs.get(each) ?? Infinity),
+      ...resolutions
+        .filter((each) => isOwn(each) && (post.acceptedMs !== undefined || each.sentMs > readMs))
+        .map((each) => effectiveMs.get(each) ?? Infinity),
     );
     possibly.push([post.sentMs, Math.min(conditions.expiryMs(post) + skew.behindMs, resolvedMs)]);
     if (!isDurable(post, conditions)) continue;

@@ -127,15 +127,23 @@ function hasFalsePage(evidence: Evidence, { id, firing }: AlertHistory, timers: 
 
 /** Whether the step had already announced this firing, and a replica has since reported it as resolved. */
 function isCorrection(evidence: Evidence, alert: AlertHistory, delivery: Delivery): boolean {
-  const { id, firing, refiringsMs, acknowledged } = alert;
+  const { id, firing, refiringsMs, acknowledged, muted } = alert;
   const announced = deliveriesOf(evidence, delivery.integration, id).findLast(
     (each) => each.atMs < delivery.atMs && each.firing.includes(id),
   );
   if (announced === undefined) return false;
   const since: Interval = [announced.atMs, evidence.conditions.earliestFlushMs(delivery)];
+  const between: Interval = [announced.atMs, delivery.atMs];
+  if (overlapsAny(between, acknowledged.restarts)) return false;
+  const isResolvedAt = (integration: string): boolean =>
+    deliveriesOf(evidence, integration, id).some(
+      ({ atMs, resolved }) => resolved.includes(id) && containing([between], atMs),
+    );
+  // "Start over": a firing continues if only the step's own flush has seen it end.
+  if (isResolvedAt(delivery.integration) && !isResolvedAt('team/0'))
+    return !overlapsAny(between, muted.possibly);
   return (
     covers(firing.possibly, since) &&
-    !overlapsAny([announced.atMs, delivery.atMs], acknowledged.restarts) &&
     !refiringsMs.some((atMs) => since[0] < atMs && atMs < delivery.atMs)
   );
 }

@@ -119,6 +119,7 @@ function isOnlyNotice(
   // A resolution that arrives before the firing has ended is about the previous one.
   const isKnown = deliveriesOf(evidence, integration, id)
     .filter((each) => each.atMs < atMs && each.respondedMs !== undefined)
+    .filter((each) => !conditions.areSeparated(each.replica, delivery.replica, [each.atMs, atMs]))
     .some((each) => each.atMs > (each.firing.includes(id) ? firedMs : toMs));
   const outages = sendsResolved(plan, integration) ? [] : conditions.receiverOutages(integration);
   const [acceptedMs] = without([toMs, Infinity], outages).findLast(
