@@ -85,14 +85,13 @@ function unbounded(
 function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Delivery): boolean {
   const { alerts, conditions } = evidence;
   const previous = earlier.at(-1);
-  if (previous === undefined || relistsResolution(evidence, previous, delivery)) return true;
+  if (previous === undefined || relistsResolution(evidence, earlier, delivery)) return true;
   return [...delivery.firing, ...delivery.resolved].some((id) => {
     const last = earlier.findLast((each) => each.firing.includes(id) || each.resolved.includes(id));
     const isFiring = delivery.firing.includes(id);
     if (last?.firing.includes(id) !== isFiring) return true;
     if (isStillListed(evidence, id, previous, delivery)) return false;
-    if (isFiring && hasUnsentResolution(evidence, id, [last.atMs, delivery.atMs], delivery))
-      return true;
+    if (isFiring && hasUnsentResolution(evidence, id, last, delivery)) return true;
     const alert = alerts.find((each) => each.id === id);
     // As in Alertmanager, an alert is new again after a message of its group has omitted it, because it was muted.
     if (
@@ -153,39 +152,45 @@ function earliestRestartMs(evidence: Evidence, id: string, earlier: readonly Del
   return Math.min(last.atMs - delays * (plan.settings.escalation?.afterMs ?? 0), turnMs);
 }
 
-/** An integration without resolutions is notified again after the team got one of the alert or its group, which is judged by itself. */
+/**
+ * An integration without resolutions is notified again after the team got one of the alert or its group, which is judged by
+ * itself. So is a step that one replica has reached while another ended the incident.
+ */
 function hasUnsentResolution(
-  evidence: Evidence,
+  { plan, deliveries }: Evidence,
   id: string,
-  during: Interval,
-  { integration, groupKey }: Delivery,
+  last: Delivery,
+  { integration, groupKey, atMs }: Delivery,
 ): boolean {
-  const resolves = (each: Delivery): boolean =>
-    each.resolved.includes(id) || (each.groupKey === groupKey && each.firing.length === 0);
-  return (
-    !sendsResolved(evidence.plan, integration) &&
-    evidence.deliveries.some(
-      (each) => each.integration === 'team/0' && resolves(each) && containing([during], each.atMs),
-    )
-  );
+  const hasResolution = (during: Interval): boolean =>
+    deliveries.some(
+      (each) =>
+        each.integration === 'team/0' &&
+        (each.resolved.includes(id) || (each.groupKey === groupKey && each.firing.length === 0)) &&
+        containing([during], each.atMs),
+    );
+  const mayRace = plan.replicas > 1 && escalationIntegrations(plan).includes(integration);
+  if (mayRace && hasResolution([last.atMs - LATENCY_MS, last.atMs + LATENCY_MS])) return true;
+  return !sendsResolved(plan, integration) && hasResolution([last.atMs, atMs]);
 }
 
 /**
  * Whether a resent resolution may be reported again. Like Alertmanager, Tocsin does that if the group's last notification
- * omitted it. Only a cluster prevents it, and only if the alert ended before its resolution was notified, which a second
- * sender's did not.
+ * omitted it. Only a cluster prevents it, while the log entry lasts, and only if the alert ended before its resolution was
+ * notified, which a second sender's did not.
  */
 function relistsResolution(
   { plan }: Evidence,
-  previous: Delivery,
-  { firing, resolved }: Delivery,
+  earlier: readonly Delivery[],
+  { firing, resolved, atMs }: Delivery,
 ): boolean {
+  const previous = earlier.at(-1);
   const isAlone = plan.replicas === 1;
-  if (previous.firing.length === 0) return false;
+  if (previous === undefined || previous.firing.length === 0) return false;
   if (isAlone && firing.length === 0) return true;
-  return (
-    (isAlone || plan.senders.length > 1) && resolved.some((id) => !previous.resolved.includes(id))
-  );
+  const logged = earlier.filter((each) => atMs < each.atMs + 2 * plan.settings.repeatIntervalMs);
+  const known = isAlone || plan.senders.length > 1 ? [previous] : [...logged, previous];
+  return resolved.some((id) => !known.some((each) => each.resolved.includes(id)));
 }
 
 function causeOf(

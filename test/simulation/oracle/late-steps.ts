@@ -108,7 +108,11 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
     const startMs = Math.min(...startsMs.filter((atMs) => fromMs <= atMs && atMs < toMs));
     // Like any step, a skipped one is not reached until an alert is open.
     const reachedMs = skippedAfterMs === undefined ? startMs : nextOpenMs(startMs + skippedAfterMs);
-    const dueMs = reachedMs + afterMs;
+    // "Mute": a follower can notify the previous step before the flush that resumes its timer.
+    const wasPaused = members.some(({ alert }) =>
+      overlapsAny([startMs - contract.peerWaitMs, startMs], alert.muted.possibly),
+    );
+    const dueMs = reachedMs + afterMs + (wasPaused && plan.replicas > 1 ? contract.flushMs : 0);
     const deadlines = without([dueMs, toMs], closed).flatMap((open) => {
       // An alert that fires again waits for a flush, but a call starts as soon as the phone is free.
       const flushMs = open[0] === dueMs ? dueMs : contract.deadlineMs(open[0]) + contract.skewMs;

@@ -135,9 +135,21 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     const pending: Interval = [fromMs, deadlineMs];
     const failures = within(failing, pending);
     const mayBeResolved = failures.length > 0 || minIntervalMs(plan, integration) > 0;
+    // As on one server, a replica whose own attempt has failed reports the resolution, if that is before its peers' turn.
+    const precedesPeers = ({ replica, atMs }: Delivery): boolean =>
+      atMs < fromMs + waitMs + plan.settings.peerTimeoutMs &&
+      evidence.rejections.some(
+        (each) =>
+          each.replica === replica &&
+          each.integration === integration &&
+          each.firing.includes(alert.id) &&
+          containing([[fromMs, atMs]], each.atMs),
+      );
     const isReported =
       overlapsAny(pending, shown) ||
-      (mayBeResolved && deliveries.some(({ atMs }) => containing([pending], atMs)));
+      deliveries.some(
+        (each) => containing([pending], each.atMs) && (mayBeResolved || precedesPeers(each)),
+      );
     // As in Alertmanager, the retries end with a permanent error or with their flush. The next flush has only the resolution.
     const isRejected = rejected.some(({ atMs }) => containing([pending], atMs));
     const mayHaveTimedOut = failures.some(
@@ -254,7 +266,12 @@ function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] 
       }
       return conditions.endWithDowntimeMs([fromMs, atMs + contract.skewMs]);
     };
+    // "Start over": a partitioned replica that has reported a false resolution takes the next resend for a new firing.
+    const falselyResolved = deliveriesOf(evidence, integration, alert.id).filter(
+      ({ resolved, atMs }) => resolved.includes(alert.id) && conditions.isPartitioned([atMs, atMs]),
+    );
     const due = certainlyOpen(alert)
+      .flatMap((period) => without(period, unnoticed(evidence, alert.id, falselyResolved)))
       .map(([fromMs, toMs]): Interval => [dueMs(fromMs), toMs])
       .filter(([fromMs, toMs]) => fromMs < toMs);
     return missingFiring(evidence, alert, integration, due);
