@@ -101,9 +101,10 @@ export function displayedStartOf(alert: Alert): number {
   return isStale || startsAtMs > updatedAtMs ? firingSinceOf(alert) : startsAtMs;
 }
 
-/** The end to show to users, which is never before `displayedStartOf`. */
+/** The end to show to users: `endsAtMs`, unless that precedes `displayedStartOf` because the sender's clock is behind. */
 export function displayedEndOf(alert: Alert): number {
-  return Math.max(alert.endsAtMs, displayedStartOf(alert));
+  const startMs = displayedStartOf(alert);
+  return alert.endsAtMs >= startMs ? alert.endsAtMs : Math.max(startMs, resolvedSinceOf(alert));
 }
 
 /** When a resolved alert counted as resolved at the latest: a sender may report an end long after it happened. */
