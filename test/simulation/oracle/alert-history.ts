@@ -121,6 +121,17 @@ function mayResolve(
   return !firing || endsAtMs - aheadMs <= acceptedMs;
 }
 
+/** Likewise, a starved replica takes a firing post for a resolution if it reads it after its `endsAt`. */
+function expiresInBacklog({ replica, sentMs, endsAtMs }: Post, { faults }: Plan): boolean {
+  return faults.some(
+    (each) =>
+      each.kind === 'starvation' &&
+      each.replica === replica &&
+      each.atMs <= sentMs &&
+      endsAtMs <= Math.min(sentMs + each.backlogMs, each.atMs + each.forMs),
+  );
+}
+
 function hasRightClock({ faults }: Plan, replica: number): boolean {
   return !faults.some((each) => each.kind === 'clock' && each.replica === replica);
 }
@@ -146,7 +157,9 @@ function firingPeriods(
   const possibly: Interval[] = [];
   const notifiable: Interval[] = [];
   const contested: Interval[] = [];
-  const resolving = [...posts.entries()].filter(([, each]) => mayResolve(each, skew.aheadMs));
+  const resolving = [...posts.entries()].filter(
+    ([, each]) => mayResolve(each, skew.aheadMs) || expiresInBacklog(each, plan),
+  );
   const effectiveMs = new Map(
     posts
       .filter((each) => hasEnded(each, skew.behindMs) && isDurable(each, conditions))

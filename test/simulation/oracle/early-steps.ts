@@ -135,12 +135,15 @@ function isCorrection(evidence: Evidence, alert: AlertHistory, delivery: Deliver
   const since: Interval = [announced.atMs, evidence.conditions.earliestFlushMs(delivery)];
   const between: Interval = [announced.atMs, delivery.atMs];
   if (overlapsAny(between, acknowledged.restarts)) return false;
-  const isResolvedAt = (integration: string): boolean =>
-    deliveriesOf(evidence, integration, id).some(
-      ({ atMs, resolved }) => resolved.includes(id) && containing([between], atMs),
-    );
-  // "Start over": a firing continues if only the step's own flush has seen it end.
-  if (isResolvedAt(delivery.integration) && !isResolvedAt('team/0'))
+  const resolutionsMs = (integration: string): number[] =>
+    deliveriesOf(evidence, integration, id)
+      .filter(({ atMs, resolved }) => resolved.includes(id) && containing([between], atMs))
+      .map(({ atMs }) => atMs);
+  const races = refiringsMs.map((atMs): Interval => [atMs, atMs + REPLICATION_MS]);
+  const isRace = (atMs: number): boolean =>
+    evidence.plan.replicas > 1 && containing(races, atMs) !== undefined;
+  // "Start over": a firing continues if only the step's own flush has seen it end, or only that of another replica.
+  if (resolutionsMs(delivery.integration).length > 0 && resolutionsMs('team/0').every(isRace))
     return !overlapsAny(between, muted.possibly);
   return (
     covers(firing.possibly, since) &&
