@@ -120,14 +120,10 @@ export class LogReader {
   logsOfOtherMembers({ route: { receiver }, paging }: Flush): readonly IntegrationLog[] {
     const shift = paging?.shift;
     if (shift === undefined) return [];
-    const names = this.#targetsOf(receiver).map(
-      ({ integration }) => integration.stepId ?? receiver,
-    );
+    const names = this.#targetsOf(receiver).map(({ log }) => log.receiver.groupName);
     return [...new Set(names)]
       .flatMap((name) => this.#deps.notificationLog.allOf(name))
-      .filter(
-        ({ integrationName }) => parseIntegrationName(integrationName).person !== shift.member,
-      );
+      .filter((log) => parseIntegrationName(log.receiver.integration).person !== shift.member);
   }
 
   entriesOfOtherMembers(flush: Flush): readonly LogEntry[] {

@@ -361,7 +361,7 @@ function withStaleReads(log: IntegrationLog, clock: Clock): IntegrationLog {
 
 function otherMethods(log: IntegrationLog): Omit<IntegrationLog, 'query'> {
   return {
-    integrationName: log.integrationName,
+    receiver: log.receiver,
     retentionMs: log.retentionMs,
     record: (groupKey, record, nowMs) => log.record(groupKey, record, nowMs),
     markUndelivered: (groupKey, alerts, nowMs) => log.markUndelivered(groupKey, alerts, nowMs),

@@ -3,7 +3,7 @@ import type { Peers } from '../dependencies.ts';
 import { claimKeyOf } from '../flush.ts';
 import { encodeAttempt, leaseKeyOf } from '../log/lease-log.ts';
 import type { UnconfirmedAttempt } from '../log/unconfirmed.ts';
-import type { PendingNotification } from '../pending-notification.ts';
+import { logEntryOf, type PendingNotification } from '../pending-notification.ts';
 import type { WaitBudget } from './wait-budget.ts';
 
 /** Coordinates the attempts of one notification with the peers. */
@@ -18,9 +18,7 @@ export class AttemptClaim {
     this.#peers = peers;
     this.#pending = pending;
     this.#budget = budget;
-    const { receiver, stepId: groupName = receiver, name: integration, index } = target.integration;
-    const key = leaseKeyOf({ groupName, integration, index }, flush.groupKey);
-    this.#lease = peers.lease(key, claimKeyOf(flush));
+    this.#lease = peers.lease(leaseKeyOf(target.log.receiver, flush.groupKey), claimKeyOf(flush));
   }
 
   /** Whether an attempt directly after the peer wait needs no `acquire`. */
@@ -49,8 +47,7 @@ export class AttemptClaim {
   }
 
   begin(attempt: UnconfirmedAttempt): void {
-    const { target, flush } = this.#pending;
-    this.#lease.begin(encodeAttempt(attempt, target.log.query(flush.groupKey)));
+    this.#lease.begin(encodeAttempt(attempt, logEntryOf(this.#pending)));
   }
 
   end(): void {
