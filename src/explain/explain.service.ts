@@ -11,7 +11,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { createMatcher } from '../labels/matchers/matcher.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import { groupId } from '../notify/group-id.ts';
+import { groupId } from '../routing/tree/group-id.ts';
 import { ActiveGroups } from '../generation/active-groups.ts';
 import type { AlertView } from '../contract/alert-view.ts';
 import type { Labels } from '../contract/common.ts';

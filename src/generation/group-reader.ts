@@ -6,7 +6,7 @@ import type { Pairs } from '../labels/pairs.ts';
 import type { FlushPreview } from '../notify/flush.ts';
 import type { FlushStep } from '../notify/paging.ts';
 import { hasNotified, type LogEvidence } from '../notify/flush-trace.ts';
-import { groupId } from '../notify/group-id.ts';
+import { groupId } from '../routing/tree/group-id.ts';
 import type { AttemptInProgress } from '../notify/attempts/send-states.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type {

@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import type { LabelSet } from '../labels/label-set.ts';
 import { Pairs } from '../labels/pairs.ts';
-import { groupId } from '../notify/group-id.ts';
+import { groupId } from '../routing/tree/group-id.ts';
 import { groupKeyOf, type Route } from '../routing/tree/route.ts';
 import { type MarkerEvent, PRUNED_KEY, ROUTE_KEY_PREFIX } from './history-event.ts';
 import type { Marker } from './history-store.ts';

@@ -11,7 +11,7 @@ import {
   withNotify,
 } from '../notify/notifier.ts';
 import { NotifyMetrics } from '../notify/notify.metrics.ts';
-import { tracedNotifier } from '../notify/traced.ts';
+import { tracedNotifier } from './traced-notifier.ts';
 import { tracedSender } from '../telemetry/tracing/traced-sender.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';

@@ -6,7 +6,7 @@ import { CALL_ERRORS, isUndeliveredCall, MAX_CALL_MS } from '../../contract/call
 import { Calls } from '../../notify/calls/calls.ts';
 import type { SendFailure, SendResult } from '../../notify/notifier.ts';
 import { isOverdue, isRateLimited, isRetryable } from '../../notify/attempts/retry-rules.ts';
-import { REPORT_AFTER_MS } from '../../notify/attempts/report-delay.ts';
+import { REPORT_AFTER_MS } from '../report-delay.ts';
 import {
   CONTACT_HEALTH_KIND,
   type ContactFailure,

@@ -1,5 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
-import { REPORT_AFTER_MS } from '../../notify/attempts/report-delay.ts';
+import { REPORT_AFTER_MS } from '../../receivers/report-delay.ts';
 import { type Flush, type FlushPreview, shouldNotify } from '../../notify/flush.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';

@@ -6,7 +6,7 @@ import { Records } from '../../../cluster/records/records.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import { Router } from '../../../generation/router.ts';
 import type { Flush } from '../../../notify/flush.ts';
-import { groupId } from '../../../notify/group-id.ts';
+import { groupId } from '../../../routing/tree/group-id.ts';
 import type { OutgoingCall } from '../../../receivers/calls/call-links.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { AnswerLinks } from '../../acknowledgements/answer-links.ts';
