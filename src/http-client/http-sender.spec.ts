@@ -1,6 +1,8 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { getEventListeners } from 'node:events';
 import { Socket } from 'node:net';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { NodeHeap } from '../base/node/node-heap.ts';
 import { Secret } from '../base/secret.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { orAborted } from '../base/timeout.ts';
@@ -15,6 +17,8 @@ import { Opened, turns } from '../receivers/testing/using.ts';
 import { HttpError, RESPONSE_BODY_LIMIT, type HttpSender } from './http-sender.ts';
 import { IdleConnections } from './transport/idle-connections.ts';
 
+const REQUEST_START = 'http.client.request.start';
+
 const opened = new Opened();
 afterEach(() => opened.closeAll());
 
@@ -24,6 +28,23 @@ async function startTestServer(respond?: Responder): Promise<TestServer> {
 
 function createSender(...parts: Parameters<typeof aSender>): HttpSender {
   return opened.add(aSender(...parts));
+}
+
+/** Refers weakly to each HTTP/1.1 request that the test starts, and to its agent. */
+function trackRequests(): readonly Record<'request' | 'agent', WeakRef<object>>[] {
+  const requests: Record<'request' | 'agent', WeakRef<object>>[] = [];
+  const onStart = (message: unknown): void => {
+    const { request } = message as { request: { agent: object } };
+    requests.push({ request: new WeakRef(request), agent: new WeakRef(request.agent) });
+  };
+  subscribe(REQUEST_START, onStart);
+  opened.add({ close: async () => void unsubscribe(REQUEST_START, onStart) });
+  return requests;
+}
+
+async function collectGarbage(): Promise<void> {
+  await turns(10);
+  new NodeHeap().collectGarbage();
 }
 
 describe('a request', () => {
@@ -185,6 +206,33 @@ describe('a request', () => {
     await oldest.disconnected();
     await sender.send(post(kept.origin));
     expect([busy.connections(), kept.connections()]).toEqual([1, 1]);
+  });
+
+  it('closes the oldest idle connection beyond the heap share', async () => {
+    const [oldest, kept] = [await startTestServer(), await startTestServer()];
+    const sender = createSender({}, { idleConnections: new IdleConnections(Infinity, 4096) });
+    for (const { origin } of [oldest, kept, kept]) await sender.send(post(origin));
+    await oldest.disconnected();
+    expect(kept.connections()).toBe(1);
+  });
+
+  it('does not retain the request that opened an idle connection', async () => {
+    const server = await startTestServer();
+    const [sender, requests] = [createSender(), trackRequests()];
+    await sender.send(post(server.origin));
+    await collectGarbage();
+    expect(requests.map(({ request }) => request.deref())).toEqual([undefined]);
+  });
+
+  it('releases a pool once its last connection has closed', async () => {
+    const server = await startTestServer((_request, response) =>
+      response.setHeader('Connection', 'close').end(),
+    );
+    const [sender, requests] = [createSender(), trackRequests()];
+    await sender.send(post(server.origin));
+    await server.disconnected();
+    await collectGarbage();
+    expect(requests.map(({ agent }) => agent.deref())).toEqual([undefined]);
   });
 
   it('truncates a long response and keeps the connection', async () => {

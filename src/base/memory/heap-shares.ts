@@ -8,7 +8,7 @@ export const REJECT_SHARE = 0.65;
  * The share of the heap limit for everything that accumulates beside the alerts. State that exists once per firing alert,
  * such as its group, incident and log entry, is part of the alert's cost; see `alerts/heap-limit.ts`.
  *
- * In a 256 MiB container, the program itself takes 25%. The shares add up to less than half of the space between that and
+ * In a 256 MiB container, the program itself takes 25%. The shares add up to about half of the space between that and
  * `REJECT_SHARE`, so that half as many alerts fit when all of them are full.
  */
 const HEAP_SHARES = {
@@ -36,6 +36,8 @@ const HEAP_SHARES = {
   overrides: 0.005,
   /** Deletions that wait for a failing disk. Further ones are repeated after the next startup. */
   unsavedDeletions: 0.0025,
+  /** Idle HTTP/1.1 connections to receivers. The oldest are closed. */
+  idleConnections: 0.01,
   /** Results by label value or label names, which are computed again. */
   caches: 0.005,
 } as const;

@@ -79,13 +79,15 @@ function firstConnected(
       fallbackTimer = clock.after(FALLBACK_DELAY_MS, next);
       const socket = open(address);
       connecting.add(socket);
-      // Never removed: an error on a socket that has no owner yet must not crash the process.
-      socket.on('error', (error) => {
+      const onError = (error: Error): void => {
         if (!connecting.delete(socket)) return;
         errors.push(error);
         next();
-      });
+      };
+      socket.on('error', onError).on('error', ignoreError);
       socket.once('connect', () => {
+        // The listener would retain this whole attempt for the life of the connection.
+        socket.off('error', onError);
         connecting.delete(socket);
         finish();
         resolve(socket);
@@ -94,6 +96,10 @@ function firstConnected(
     signal.addEventListener('abort', abort);
     next();
   });
+}
+
+function ignoreError(): void {
+  // An error on a socket that has no owner yet must not crash the process.
 }
 
 function opened(host: string, port: number): Socket {

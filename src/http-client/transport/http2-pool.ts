@@ -38,6 +38,10 @@ export class Http2Pool {
     this.#deps = deps;
   }
 
+  get isSupported(): boolean {
+    return this.#isSupported;
+  }
+
   /** Repeats a request that the server did not process. Undefined if it has to be sent over HTTP/1.1 instead. */
   async send(request: () => WireRequest, signal: AbortSignal): Promise<HttpResponse | undefined> {
     let refusals = 0;

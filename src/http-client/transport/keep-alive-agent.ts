@@ -76,11 +76,7 @@ export class KeepAliveAgent extends Agent {
   ): undefined {
     const unused = [...this.#unused.keys()].find(isOpen);
     (unused === undefined ? this.#connect() : Promise.resolve(this.#take(unused))).then(
-      (socket) =>
-        callback?.(
-          null,
-          socket.once('close', () => this.#idle.delete(socket)),
-        ),
+      (socket) => callback?.(null, this.#forgetOnClose(socket)),
       (error: unknown) => callback?.(error as Error, undefined as never),
     );
   }
@@ -125,6 +121,11 @@ export class KeepAliveAgent extends Agent {
 
   override getName(): string {
     return ROUTE;
+  }
+
+  /** A listener created in `createConnection` would retain the first request for the life of the connection. */
+  #forgetOnClose(socket: Duplex): Duplex {
+    return socket.once('close', () => this.#idle.delete(socket));
   }
 
   #hasFreeConnection(): boolean {

@@ -36,7 +36,7 @@ export interface TransportOptions extends RouteOptions {
   readonly idleConnections: IdleConnections;
 }
 
-/** Connection pools by route, all with the same TLS settings. */
+/** Connection pools by route, all with the same TLS settings. An unused pool is dropped, because each integration has its own. */
 export class Transport {
   readonly #options: TransportOptions;
   readonly #connections = new Map<string, Connections>();
@@ -49,7 +49,7 @@ export class Transport {
     const { route, routeKey } = request.target;
     let connections = this.#connections.get(routeKey);
     if (connections === undefined) {
-      connections = new Connections(route, this.#options);
+      connections = this.#createPool(route, routeKey);
       this.#connections.set(routeKey, connections);
     }
     return connections.run(request);
@@ -62,6 +62,13 @@ export class Transport {
 
   close(): void {
     for (const connections of this.#connections.values()) connections.close();
+  }
+
+  #createPool(route: Route, routeKey: string): Connections {
+    const pool: Connections = new Connections(route, this.#options, () => {
+      if (this.#connections.get(routeKey) === pool) this.#connections.delete(routeKey);
+    });
+    return pool;
   }
 }
 
@@ -76,8 +83,12 @@ class Connections {
   readonly #http2: Http2Pool | undefined;
   /** The host name that is being resolved, if any. */
   #resolving: string | undefined;
+  /** Requests in progress, and connections that are open or being opened. */
+  #users = 0;
+  readonly #onUnused: () => void;
 
-  constructor(route: Route, options: TransportOptions) {
+  constructor(route: Route, options: TransportOptions, onUnused: () => void) {
+    this.#onUnused = onUnused;
     this.#route = route;
     this.#options = options;
     this.#pacer = new RequestPacer(options.clock);
@@ -118,6 +129,7 @@ class Connections {
         streamBody,
       };
     };
+    this.#users++;
     try {
       return await this.#pacer.run(
         async () => (await this.#http2?.send(request, signal)) ?? this.#sendHttp1(request, signal),
@@ -126,6 +138,8 @@ class Connections {
       throw signal.aborted && this.#resolving !== undefined
         ? abandonedLookup(this.#resolving, signal)
         : error;
+    } finally {
+      this.#release();
     }
   }
 
@@ -174,7 +188,21 @@ class Connections {
         .finally(() => (this.#resolving = undefined));
     };
     const options = { ...this.#options, resolver: { addresses } };
-    return connectRoute(this.#route, protocols, options, this.#closing.signal);
+    return this.#holdUntilClosed(
+      connectRoute(this.#route, protocols, options, this.#closing.signal),
+    );
+  }
+
+  #holdUntilClosed(connecting: Promise<Duplex>): Promise<Duplex> {
+    const release = (): void => this.#release();
+    this.#users++;
+    connecting.then((socket) => socket.once('close', release), release);
+    return connecting;
+  }
+
+  #release(): void {
+    // A new pool would try HTTP/2 again, although the server lacks it or has failed at it.
+    if (--this.#users === 0 && this.#http2?.isSupported !== false) this.#onUnused();
   }
 }
 
