@@ -43,23 +43,29 @@ export function runCompiled(
   cacheDir: string,
   withCacheFlags: WithFlags = (action) => action(),
 ): CompiledFile {
-  // The build checks that the bundle is ASCII, which V8 stores in one byte per character.
-  const source = readFileSync(file, 'latin1');
   // The name omits `cachedDataVersionTag`, which depends on the CPU: an image runs on other machines than it was built
   // on. The cache has only bytecode, and V8 checks its flags itself.
   const cachePath = join(cacheDir, `${basename(file)}.${process.version}-${process.arch}`);
-  const cachedData = readCache(cachePath);
-  const script = withCacheFlags(
-    () => new Script(source, { filename: file, ...(cachedData && { cachedData }) }),
-  );
+  const script = compile(file, readCache(cachePath), withCacheFlags);
   const module = { exports: {} };
   const run = script.runInThisContext() as ModuleFunction;
   run(module.exports, createRequire(file), module, file, dirname(file));
-  const isFromCache = cachedData !== undefined && script.cachedDataRejected === false;
+  const isFromCache = script.cachedDataRejected === false;
+  // The server keeps `saveCache` until it exits, and the script retains megabytes of code that has run once.
+  let unsaved = isFromCache ? undefined : script;
   const saveCache = (): void => {
-    if (!isFromCache) withCacheFlags(() => writeCache(script, cachePath));
+    const compiled = unsaved;
+    unsaved = undefined;
+    if (compiled !== undefined) withCacheFlags(() => writeCache(compiled, cachePath));
   };
   return { exports: module.exports, isFromCache, saveCache };
+}
+
+/** A function of its own, so that no closure of `runCompiled` retains `cachedData`. */
+function compile(file: string, cachedData: Buffer | undefined, withFlags: WithFlags): Script {
+  // The build checks that the bundle is ASCII, which V8 stores in one byte per character.
+  const source = readFileSync(file, 'latin1');
+  return withFlags(() => new Script(source, { filename: file, ...(cachedData && { cachedData }) }));
 }
 
 function readCache(cachePath: string): Buffer | undefined {
