@@ -15,11 +15,7 @@ export function memoryHistory(
   const options = { path: IN_MEMORY, limits: { ...UNLIMITED, ...limits } };
   const file = new HistoryFile(options, clock, () => undefined);
   return {
-    append: async (parts) => {
-      file.begin();
-      for (const events of parts) file.add(events);
-      return file.append();
-    },
+    append: async (parts) => file.append({ index: 0, events: [...parts].flat() }),
     flushes: async (query) => file.flushes(query),
     alertFlushes: async (query) => file.alertFlushes(query),
     notifications: async (query) => file.notifications(query),

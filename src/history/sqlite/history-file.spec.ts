@@ -27,10 +27,19 @@ afterEach(() => {
 });
 
 function append(): boolean {
-  file.begin();
-  file.add([did('ack', ++nowMs)]);
-  return file.append().isNew;
+  return file.append({ index: 0, events: [did('ack', ++nowMs)] }).isNew;
 }
+
+it('rejects a batch whose first part went to an earlier thread', () => {
+  expect(() => file.append({ index: 1, events: [] })).toThrow('history batch incomplete');
+});
+
+it('discards the parts of an abandoned batch', () => {
+  file.add({ index: 0, events: [did('abandoned', ++nowMs)] });
+  file.add({ index: 0, events: [did('first', ++nowMs)] });
+  file.append({ index: 1, events: [did('last', ++nowMs)] });
+  expect(file.audit({ before: undefined, limit: 10 }).rows).toHaveLength(2);
+});
 
 it('keeps the first copy of a corrupt file and the latest two', () => {
   for (let round = 0; round < 5; round++) {

@@ -59,6 +59,17 @@ export interface HistoryFileOptions {
   readonly measure?: (path: string) => VolumeUsage;
 }
 
+interface BatchPart {
+  /** 0 starts a new batch. */
+  readonly index: number;
+  readonly events: readonly HistoryEvent[];
+}
+
+interface LastPart extends BatchPart {
+  /** See `VolumeBudget`. */
+  readonly stateUsedBytes?: number | undefined;
+}
+
 /** A problem that a call has worked around. */
 export interface Notice {
   readonly kind: 'recreated' | 'unindexed';
@@ -83,8 +94,8 @@ export class HistoryFile {
   /** The ID of the last opened file; see `fileIdOf`. */
   #fileId: string | undefined;
   #isNew = false;
-  /** Events staged for `append`; undefined until `begin`. */
-  #parts: (readonly HistoryEvent[])[] | undefined;
+  /** Events staged for `append`. */
+  #parts: (readonly HistoryEvent[])[] = [];
 
   constructor(
     options: HistoryFileOptions,
@@ -96,23 +107,18 @@ export class HistoryFile {
     this.#report = report;
   }
 
-  /** Starts a batch, which `add` fills and `append` writes. */
-  begin(): void {
-    this.#parts = [];
-  }
-
-  add(events: readonly HistoryEvent[]): void {
-    if (this.#parts === undefined)
+  /** Stages a part of a batch that `append` completes. */
+  add({ index, events }: BatchPart): void {
+    if (index === 0) this.#parts = [];
+    if (index !== this.#parts.length)
       throw new Error('history batch incomplete: the worker thread restarted');
     this.#parts.push(events);
   }
 
-  /** See `HistoryStore.append`, and `VolumeBudget` for the argument. */
-  append(stateUsedBytes?: number): Required<Appended> {
-    const events = this.#parts?.flat();
-    this.#parts = undefined;
-    if (events === undefined)
-      throw new Error('history batch incomplete: the worker thread restarted');
+  /** See `HistoryStore.append`. */
+  append({ stateUsedBytes, ...last }: LastPart): Required<Appended> {
+    this.add(last);
+    const events = this.#parts.splice(0).flat();
     return this.#use((open) => {
       // First, so that the budget starts from the size with indexes, and an upgrade deletes nothing for them.
       this.#addIndexes(open);
@@ -199,12 +205,15 @@ export class HistoryFile {
     if (path === IN_MEMORY) return;
     const usage = measure(path);
     this.#freeBytes = usage.freeBytes;
-    const budgetBytes = this.#budget.limit(usage, fileBytesOf(open.db), stateUsedBytes);
+    // Read once, because each query outside a transaction locks the file and checks its journal.
+    const fileBytes = fileBytesOf(open.db);
+    const budgetBytes = this.#budget.limit(usage, fileBytes, stateUsedBytes);
     // Measuring the audit log reads all of it, so it is skipped where the floor cannot apply.
     this.#volumeBytes =
       budgetBytes < floorBytesOf(Infinity)
         ? Math.max(budgetBytes, floorBytesOf(open.audit.bytes))
         : budgetBytes;
+    if (fileBytes <= this.#volumeBytes) return;
     for (let canShrink = true; canShrink && fileBytesOf(open.db) > this.#volumeBytes;) {
       const { minBytes, maxBytes, ofFreeSpace } = SHRINK_STEP;
       const stepBytes = Math.min(maxBytes, minBytes + ofFreeSpace * measure(path).freeBytes);

@@ -43,9 +43,7 @@ function hourOfEvents(endMs: number): readonly HistoryEvent[] {
     const file = new HistoryFile({ path, limits }, clock, () => undefined);
 
     function append(events: readonly HistoryEvent[]): void {
-      file.begin();
-      file.add(events);
-      file.append();
+      file.append({ index: 0, events });
       file.close();
     }
 

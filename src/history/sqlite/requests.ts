@@ -2,7 +2,6 @@ import type { HistoryFile } from './history-file.ts';
 
 /** Methods of `HistoryFile` that the worker thread exposes. */
 export type Method =
-  | 'begin'
   | 'add'
   | 'append'
   | 'flushes'

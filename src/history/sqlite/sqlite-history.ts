@@ -55,10 +55,16 @@ export class SqliteHistory implements HistoryStore {
     });
   }
 
+  /** Reads one part ahead, so that a batch of one part, such as an audit entry, needs one request. */
   async append(parts: Iterable<readonly HistoryEvent[]>): Promise<ResultOf<'append'>> {
-    await this.#call('begin', undefined);
-    for (const events of parts) await this.#call('add', events);
-    return this.#call('append', this.#state?.usedBytes());
+    let events: readonly HistoryEvent[] | undefined;
+    let index = 0;
+    for (const next of parts) {
+      if (events !== undefined) await this.#call('add', { index: index++, events });
+      events = next;
+    }
+    const stateUsedBytes = this.#state?.usedBytes();
+    return this.#call('append', { index, events: events ?? [], stateUsedBytes });
   }
 
   flushes(query: FlushQuery): Promise<ResultOf<'flushes'>> {

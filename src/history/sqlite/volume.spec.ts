@@ -36,9 +36,8 @@ function restart(): void {
 }
 
 function append(events: readonly HistoryEvent[]): void {
-  file.begin();
-  file.add(events);
-  deleted.push(...file.append((volume.stateUsed ?? volume.state) * MIB).deleted);
+  const stateUsedBytes = (volume.stateUsed ?? volume.state) * MIB;
+  deleted.push(...file.append({ index: 0, events, stateUsedBytes }).deleted);
 }
 
 /** Writes a MiB of flushes per hour. */
