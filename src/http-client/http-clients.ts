@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
+import { heapShareBytes } from '../base/memory/heap-shares.ts';
 import { Random } from '../base/random.ts';
 import { createHttpSender, type HttpSenderDeps } from './create-http-sender.ts';
 import type { HttpSender } from './http-sender.ts';
@@ -13,7 +14,7 @@ export class HttpClients {
   readonly deps: HttpSenderDeps;
 
   constructor(clock: Clock, random: Random) {
-    this.deps = nodeSenderDeps(clock, random);
+    this.deps = nodeSenderDeps(clock, random, heapShareBytes('idleConnections'));
   }
 
   create(config: HttpConfig): HttpSender {

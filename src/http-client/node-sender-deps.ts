@@ -9,8 +9,12 @@ import { CertificateFiles } from './certificate-files.ts';
 import type { HttpSenderDeps } from './create-http-sender.ts';
 import { IdleConnections } from './transport/idle-connections.ts';
 
-/** The real network, files and environment, for the server and the CLI. */
-export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {
+/** The real network, files and environment, for the server and the CLI. `idleHeapBytes` limits the idle connections. */
+export function nodeSenderDeps(
+  clock: Clock,
+  random: Random,
+  idleHeapBytes = Infinity,
+): HttpSenderDeps {
   const certificates = new CertificateFiles();
   return {
     clock,
@@ -21,6 +25,6 @@ export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {
     userAgent: `Alertmanager/${ALERTMANAGER_VERSION} (Tocsin/${BUILD_INFO.version})`,
     resolver: nodeResolver(clock),
     secureContexts: new SecureContexts(),
-    idleConnections: new IdleConnections(descriptorLimit()),
+    idleConnections: new IdleConnections(descriptorLimit(), idleHeapBytes),
   };
 }

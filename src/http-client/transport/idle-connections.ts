@@ -1,5 +1,4 @@
 import type { Duplex } from 'node:stream';
-import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 
 /** The rest is for requests in progress, incoming connections and files. */
 const SHARE_OF_DESCRIPTORS = 0.25;
@@ -15,7 +14,7 @@ export class IdleConnections {
   /** Oldest first. */
   readonly #sockets = new Set<Duplex>();
 
-  constructor(descriptorLimit: number, heapBytes = heapShareBytes('idleConnections')) {
+  constructor(descriptorLimit: number, heapBytes = Infinity) {
     this.#max = Math.min(descriptorLimit * SHARE_OF_DESCRIPTORS, heapBytes / BYTES_PER_CONNECTION);
   }
 
