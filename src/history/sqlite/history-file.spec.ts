@@ -38,7 +38,15 @@ it('discards the parts of an abandoned batch', () => {
   file.add({ index: 0, events: [did('abandoned', ++nowMs)] });
   file.add({ index: 0, events: [did('first', ++nowMs)] });
   file.append({ index: 1, events: [did('last', ++nowMs)] });
-  expect(file.audit({ before: undefined, limit: 10 }).rows).toHaveLength(2);
+  const filters = { by: undefined, actions: undefined, target: undefined };
+  const { rows } = file.audit({
+    ...filters,
+    fromMs: 0,
+    toMs: nowMs + 1,
+    before: undefined,
+    limit: 10,
+  });
+  expect(rows).toHaveLength(2);
 });
 
 it('keeps the first copy of a corrupt file and the latest two', () => {
