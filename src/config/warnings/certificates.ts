@@ -1,23 +1,20 @@
 import { messageOf } from '../../base/errors.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
-import { finish } from '../../base/time-slices.ts';
 import type { TlsConfig } from '../../http-client/config/schema.ts';
 import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
 import type { IntegrationConfig } from '../../receivers/schema.ts';
-import type { Config } from '../config.ts';
-import type { Locators } from '../problem-locator.ts';
+import type { LoadedConfig } from '../load.ts';
 import type { ConfigWarning } from '../problem.ts';
-import { routesByReceiver, routesOf } from './routes.ts';
 
 /**
  * Loads the certificates that the server loads when it builds the integrations. The server rejects the configuration
  * if one is unusable; `check-config` only warns, because amtool accepts a main file without its certificates.
  */
 export function certificateWarnings(
-  { config, locators }: { readonly config: Config; readonly locators: Locators },
+  { config, locators, usedReceivers }: Pick<LoadedConfig, 'config' | 'locators' | 'usedReceivers'>,
   readTextNow: (path: string) => string,
 ): readonly ConfigWarning[] {
-  const used = finish(routesByReceiver(config, routesOf(config)));
+  const used = new Set(usedReceivers.map(({ name }) => name));
   const contexts = new SecureContexts();
   const warnings = new Map<string, ConfigWarning>();
   for (const [index, { name, integrations, contact }] of config.receivers.entries()) {

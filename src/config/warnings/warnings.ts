@@ -31,6 +31,8 @@ export interface Findings {
   readonly warnings: readonly ConfigWarning[];
   /** Findings that do not fail `--strict`. Only `check-config` shows them. */
   readonly notes: readonly ConfigWarning[];
+  /** For later checks, which ignore the other receivers too. */
+  readonly usedReceivers: Config['receivers'];
 }
 
 interface WarningOptions {
@@ -53,6 +55,7 @@ export function* warningsOf(
   const globalFrom = config.global.defaults.smtp_from;
   // A placeholder in an unused receiver loses no notification.
   const isUsed = ({ name }: ReceiverAt['receiver']): boolean => used.has(name);
+  const usedReceivers = config.receivers.filter(isUsed);
   const destinationWarnings = (each: ReceiverAt): readonly UnlocatedWarning[] =>
     isUsed(each.receiver)
       ? [...chatWebhookWarnings(each), ...addressWarnings(each, globalFrom)]
@@ -63,7 +66,7 @@ export function* warningsOf(
     ...inhibitRuleWarnings(config),
     ...serviceShutdownWarnings(inMainFile),
     ...inMainFile.flatMap(destinationWarnings),
-    ...globalSenderWarnings(config.receivers.filter(isUsed), globalFrom),
+    ...globalSenderWarnings(usedReceivers, globalFrom),
     ...(yield* scalarWarnings(main, mode, { receivers: used })),
   ];
   const warnings = [...locate(inMain, main), ...main.documentWarnings()];
@@ -76,7 +79,7 @@ export function* warningsOf(
     ],
     main,
   );
-  if (extensions === undefined) return { warnings, notes };
+  if (extensions === undefined) return { warnings, notes, usedReceivers };
   yield;
   const inExtensionsFile = [...receiversAt(receivers.extensions), ...contactsAt(config)];
   const bySection = { receivers: used, contact_methods: routesByMethod(config, used) };
@@ -94,6 +97,7 @@ export function* warningsOf(
   return {
     warnings: [...warnings, ...withoutRepeats(inExtensions), ...ignored],
     notes: [...notes, ...locate(teamsConnectorNotes(inExtensionsFile), extensions)],
+    usedReceivers,
   };
 }
 
