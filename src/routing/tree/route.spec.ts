@@ -12,6 +12,14 @@ const matched = (route: RouteOverrides, labels: Record<string, string>): string[
     .match(LabelSet.of(labels))
     .map(({ options }) => options.receiver);
 
+it('shares the shape of group labels only among routes that inherit their group_by', () => {
+  const { routes } = tree({ groupBy: ['a'], routes: [{}, { groupBy: ['b'] }] });
+  const labels = LabelSet.of({ a: '1', b: '2' });
+  const [heir, own, root] = routes.map((route) => route.groupLabels(labels));
+  expect(heir?.shape).toBe(root?.shape);
+  expect(own?.toRecord()).toEqual({ b: '2' });
+});
+
 describe('matching', () => {
   const routes: RouteOverrides = {
     receiver: 'root',
