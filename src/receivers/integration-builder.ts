@@ -132,9 +132,19 @@ export class IntegrationBuilder {
         isTraced ? tracedNotifier(this.tracing, { ...integration, notifier }) : notifier,
       );
     };
+    return yield* this.#buildNamed(config.receivers, names, deps, decorate);
+  }
+
+  /** A method of its own, so that `decorate` does not retain the result, of which on-call keeps only copies. */
+  *#buildNamed(
+    receivers: readonly ReceiverConfig[],
+    names: ReadonlySet<string>,
+    deps: ReceiverDeps,
+    decorate: Decorate,
+  ): Steps<ReadonlyMap<string, readonly Integration[]>> {
     const built = new Map<string, readonly Integration[]>();
     yield* forEachInSteps(
-      config.receivers.filter(({ name }) => names.has(name)),
+      receivers.filter(({ name }) => names.has(name)),
       (receiver) => built.set(receiver.name, this.#buildReceiver(receiver, deps, decorate)),
     );
     return built;

@@ -170,12 +170,14 @@ export function receiverSchema({
       name,
       labels: { ...labels, name },
       ...extensionsOf(given ?? {}, report),
-      integrations: keys.flatMap(([kind, key]) =>
-        (items[key] ?? []).map(
-          // Safe: the list was parsed by this type's schema.
-          (item, index) => ({ kind, index, given: item }) as GivenIntegration,
+      integrations: keys
+        .filter(([, key]) => items[key] !== undefined)
+        .flatMap(([kind, key]) =>
+          (items[key] ?? []).map(
+            // Safe: the list was parsed by this type's schema.
+            (item, index) => ({ kind, index, given: item }) as GivenIntegration,
+          ),
         ),
-      ),
     };
   });
 }
@@ -245,13 +247,12 @@ export function resolveReceiver(
   inheritance: Inheritance,
   report: Report,
 ): ReceiverConfig {
-  return {
-    ...receiver,
-    integrations: receiver.integrations.flatMap((integration) => {
-      const reportHere = reportUnder([listKey(integration.kind), integration.index], report);
-      return resolveIntegration(integration, inheritance, reportHere) ?? [];
-    }),
-  };
+  const integrations = receiver.integrations.flatMap((integration) => {
+    const reportHere = reportUnder([listKey(integration.kind), integration.index], report);
+    return resolveIntegration(integration, inheritance, reportHere) ?? [];
+  });
+  // A copy has no spare capacity, which would be most of the size of a short list.
+  return { ...receiver, integrations: integrations.slice() };
 }
 
 function resolveIntegration(

@@ -33,7 +33,11 @@ export function destinationsOf(
         isTemplate(part) ? templating.renderOne(notification, textOf(part)) : textOf(part),
       );
   }
-  const destination = build(textOf);
+  return constant(build(textOf));
+}
+
+/** A closure in `destinationsOf` would retain the parts. */
+function constant(destination: Destination): () => Destination {
   return () => destination;
 }
 

@@ -92,9 +92,12 @@ export function usesField(
   { query, form, json }: Partial<RequestTemplates>,
   fields: readonly (keyof RequestData)[],
 ): boolean {
-  return stringsIn([query, form, json], []).some(
-    ([, template]) => hasActions(template) && fields.some((name) => template.includes(`.${name}`)),
-  );
+  const isUsedIn = (value: unknown): boolean => {
+    if (typeof value === 'string')
+      return hasActions(value) && fields.some((name) => value.includes(`.${name}`));
+    return typeof value === 'object' && value !== null && Object.values(value).some(isUsedIn);
+  };
+  return [query, form, json].some(isUsedIn);
 }
 
 function stringsIn(value: unknown, path: Path): readonly (readonly [Path, string])[] {

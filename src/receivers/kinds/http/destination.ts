@@ -18,6 +18,6 @@ export function destinationOf(config: HttpReceiverConfig): Destination {
 }
 
 export function minIntervalOf(config: HttpReceiverConfig): Integration['minInterval'] {
-  const { key, rateLimit } = destinationOf(config);
-  return rateLimit && { destinationKey: key, everyMs: rateLimit.everyMs };
+  const { minIntervalMs: everyMs } = config;
+  return everyMs > 0 ? { destinationKey: destinationOf(config).key, everyMs } : undefined;
 }
