@@ -76,6 +76,13 @@ describe('firingAssigner', () => {
     expect(firingAssigner(NOW_MS, earliestMs)(alert, last)).toEqual(expected);
   });
 
+  it('shares one record among the alerts of a request that have the same start', () => {
+    const assign = firingAssigner(NOW_MS, 0);
+    const [a, b, c] = [10, 10, 20].map((start) => assign(fires(start, 100), undefined));
+    expect(b).toBe(a);
+    expect([a, c]).toEqual([ongoing(10), ongoing(20)]);
+  });
+
   it('begins an internal alert at its start, also after an ended firing', () => {
     const assign = firingAssigner(NOW_MS, NOW_MS, true);
     expect(assign(fires(70, 100), ended(10, 50))).toEqual(ongoing(70, 50));

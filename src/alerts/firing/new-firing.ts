@@ -60,14 +60,15 @@ export function firingAssigner(
   earliestMs: number,
   isInternal = false,
 ): (alert: Alert, last: Firing | undefined) => Firing {
-  // Shared, to save memory.
-  const firstFiring = nextFiring(NO_FIRING, nowMs);
+  // Shared by consecutive alerts with the same start, to save memory.
+  let firstFiring = nextFiring(NO_FIRING, nowMs);
   return (alert, last) => {
     if (isResolvedAt(alert, nowMs)) return last ?? NO_FIRING;
     if (last?.hasEnded === false && !(isInternal && alert.startsAtMs < last.sinceMs)) return last;
     if (isInternal) return nextFiring(last ?? NO_FIRING, Math.min(alert.startsAtMs, nowMs));
     if (last !== undefined) return nextFiring(last, nowMs);
-    const sinceMs = Math.max(alert.startsAtMs, earliestMs);
-    return sinceMs < nowMs ? nextFiring(NO_FIRING, sinceMs) : firstFiring;
+    const sinceMs = Math.min(Math.max(alert.startsAtMs, earliestMs), nowMs);
+    if (sinceMs !== firstFiring.sinceMs) firstFiring = nextFiring(NO_FIRING, sinceMs);
+    return firstFiring;
   };
 }
