@@ -5,6 +5,7 @@ import type { Commit, Reloadable } from '../../base/reloadable.ts';
 import { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { Router } from '../../generation/router.ts';
+import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import { overrideKey } from '../schedules/override-kind.ts';
 import { Overrides } from '../schedules/overrides.ts';
 import type { OverrideProblem, Shift } from '../schedules/roster.ts';
@@ -58,8 +59,8 @@ export class Handovers implements Reloadable<unknown> {
 
   /** Catches up on the handovers that restored groups have missed. Call it again when stored groups are merged. */
   catchUp(): void {
-    for (const [receiver, { startsAtMs }] of this.#currentShifts())
-      if (startsAtMs > -Infinity) this.#handOver(receiver, startsAtMs);
+    const started = [...this.#currentShifts()].filter(([, shift]) => shift.startsAtMs > -Infinity);
+    this.#handOver(new Map(started.map(([receiver, { startsAtMs }]) => [receiver, startsAtMs])));
   }
 
   #start(): void {
@@ -68,12 +69,17 @@ export class Handovers implements Reloadable<unknown> {
     this.catchUp();
   }
 
-  #handOver(receiver: string, flushedBeforeMs: number): void {
-    this.router.generation.dispatcher.flushEarly(
-      ({ route }) => (route.stepId ?? route.options.receiver) === receiver,
-      flushedBeforeMs,
-    );
-    for (const listener of this.#listeners) listener(receiver);
+  /** For each receiver or step ID, flushes the groups whose last flush began before its time. */
+  #handOver(flushedBeforeMs: ReadonlyMap<string, number>): void {
+    if (flushedBeforeMs.size === 0) return;
+    const { dispatcher } = this.router.generation;
+    // `flushEarly` visits every route, and most receivers have no group.
+    const active = new Set(Array.from(dispatcher.groups(), receiverOf));
+    for (const [receiver, beforeMs] of flushedBeforeMs) {
+      if (active.has(receiver))
+        dispatcher.flushEarly((group) => receiverOf(group) === receiver, beforeMs);
+      for (const listener of this.#listeners) listener(receiver);
+    }
   }
 
   /** Deferred, so that a batch of overrides from a peer causes one check, and no handover to a superseded member. */
@@ -93,10 +99,10 @@ export class Handovers implements Reloadable<unknown> {
     );
     // A step that a reload has added is no handover.
     this.tracker.resume(new Map([...shifts].filter(([id]) => stepIds.has(id))));
-    for (const { receiver, from, to } of this.tracker.update(shifts, this.#isCatchingUp)) {
+    const handovers = this.tracker.update(shifts, this.#isCatchingUp);
+    for (const { receiver, from, to } of handovers)
       this.logger.info('on-call handover', { receiver, from: from ?? '', to: to ?? '' });
-      this.#handOver(receiver, Infinity);
-    }
+    this.#handOver(new Map(handovers.map(({ receiver }) => [receiver, Infinity])));
     this.#isCatchingUp = false;
     const endsAtMs = Math.min(...Array.from(shifts.values(), (shift) => shift.endsAtMs));
     this.#checkAfter(endsAtMs - this.clock.now());
@@ -130,4 +136,8 @@ export class Handovers implements Reloadable<unknown> {
     }
     this.#ignored = ignored;
   }
+}
+
+function receiverOf({ route }: AggregationGroup): string {
+  return route.stepId ?? route.options.receiver;
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { DAY_MS } from '../../base/duration.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
@@ -37,6 +38,13 @@ interface OverrideSource {
   all?(): Iterable<Override>;
 }
 
+interface CachedShift {
+  readonly shift: Shift;
+  readonly overrides: readonly Override[];
+  /** When `overrides` were last known to be current. */
+  readonly revision: number;
+}
+
 /** A period in which a receiver notifies one member. A start before the lookback is -Infinity; the end is at most a day ahead. */
 export interface Shift extends Period {
   /** Undefined in a gap. */
@@ -57,7 +65,7 @@ export class Roster {
   readonly escalations: readonly EscalationDuties[];
   readonly #bySchedule: ReadonlyMap<Schedule, readonly OnCallReceiver[]>;
   readonly #overrides: OverrideSource;
-  readonly #shifts = new Map<string, Shift & { readonly revision: number }>();
+  readonly #shifts = new Map<string, CachedShift>();
   readonly #moved = new Map<Schedule, { revision: number; overrides: ReadonlySet<Override> }>();
   #absences: { readonly revision: number; readonly byPerson: Absences } | undefined;
 
@@ -174,23 +182,35 @@ export class Roster {
     if (onCall === undefined) return undefined;
     const { revision } = this.#overrides;
     const cached = this.#shifts.get(receiver);
-    if (cached?.revision === revision && contains(cached, nowMs)) return cached;
-    const period = { startsAtMs: nowMs - LOOKBACK_MS, endsAtMs: nowMs + LOOKAHEAD_MS };
-    const memberOf = (segment: Segment): string | undefined => notifiedMember(onCall, segment);
-    let followsGap = false;
-    for (const segment of joinSegments(this.segments(onCall.schedule, period), memberOf)) {
-      const member = memberOf(segment);
-      if (!contains(segment, nowMs)) {
-        followsGap = member === undefined;
-        continue;
-      }
-      const startsAtMs = segment.startsAtMs > period.startsAtMs ? segment.startsAtMs : -Infinity;
-      const shift = { startsAtMs, endsAtMs: segment.endsAtMs, member, followsGap, revision };
-      this.#shifts.set(receiver, shift);
-      return shift;
-    }
-    return undefined;
+    if (cached?.revision === revision && contains(cached.shift, nowMs)) return cached.shift;
+    const overrides = this.overridesOf(onCall.schedule.config.name);
+    // The revision counts the overrides of all schedules.
+    const isCurrent =
+      cached && contains(cached.shift, nowMs) && isDeepStrictEqual(cached.overrides, overrides);
+    const shift = isCurrent ? cached.shift : findShift(onCall, overrides, nowMs);
+    if (shift !== undefined) this.#shifts.set(receiver, { shift, overrides, revision });
+    return shift;
   }
+}
+
+function findShift(
+  onCall: OnCallReceiver,
+  overrides: readonly Override[],
+  nowMs: number,
+): Shift | undefined {
+  const period = { startsAtMs: nowMs - LOOKBACK_MS, endsAtMs: nowMs + LOOKAHEAD_MS };
+  const memberOf = (segment: Segment): string | undefined => notifiedMember(onCall, segment);
+  let followsGap = false;
+  for (const segment of joinSegments(onCall.schedule.segments(period, overrides), memberOf)) {
+    const member = memberOf(segment);
+    if (!contains(segment, nowMs)) {
+      followsGap = member === undefined;
+      continue;
+    }
+    const startsAtMs = segment.startsAtMs > period.startsAtMs ? segment.startsAtMs : -Infinity;
+    return { startsAtMs, endsAtMs: segment.endsAtMs, member, followsGap };
+  }
+  return undefined;
 }
 
 /** Whether the person whom `override` replaces would be on call in its period, given the older overrides. */
