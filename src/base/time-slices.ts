@@ -98,3 +98,10 @@ export function* forEachInSteps<T>(
   // Otherwise a loop over many short lists would never pause.
   if (index % ITEMS_PER_STEP > 0) yield;
 }
+
+/** An interruptible `map`. */
+export function* mapInSteps<T, U>(items: Iterable<T>, map: (item: T) => U): Steps<U[]> {
+  const mapped: U[] = [];
+  yield* forEachInSteps(items, (item) => mapped.push(map(item)));
+  return mapped;
+}

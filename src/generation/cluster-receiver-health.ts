@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { severityOf } from '../alerts/severity.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
-import { TimeSlices } from '../base/time-slices.ts';
+import { mapInSteps, TimeSlices } from '../base/time-slices.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { PeerQuery } from '../cluster/link/peer-query.ts';
 import { nameOf } from '../notify/notifier.ts';
@@ -79,7 +79,8 @@ export class ClusterReceiverHealth {
   }
 
   async #local(): Promise<readonly HealthSummary[]> {
-    return (await this.slices.run(this.monitor.receiverHealth())).map(summarize);
+    const all = await this.slices.run(this.monitor.receiverHealth());
+    return this.slices.run(mapInSteps(all, summarize));
   }
 }
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Registry } from '@prometheus-io/client';
 import { Clock } from '../base/clock.ts';
-import { type Steps, TimeSlices } from '../base/time-slices.ts';
+import { mapInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import { receiverHealthMetrics } from '../routing/dispatch/receiver-health.metrics.ts';
 import { type IntegrationHealth, ReceiverHealth } from '../routing/dispatch/receiver-health.ts';
 import { ContactHealth } from '../receivers/contacts/contact-health.ts';
@@ -29,10 +29,10 @@ export class ReceiverMonitor {
   /** The health of each integration that a route uses, in the order of the configuration. */
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
     const all = yield* this.#health.at(this.clock.now(), this.router.generation);
-    return all
-      .map((each) => this.#withLoggedSuccess(each))
-      .map((each) => this.#withContactFailure(this.#withUnreportedCall(each)))
-      .map((each) => this.#withTest(each));
+    return yield* mapInSteps(all, (each) => {
+      const logged = this.#withLoggedSuccess(each);
+      return this.#withTest(this.#withContactFailure(this.#withUnreportedCall(logged)));
+    });
   }
 
   /** A test does not end a failure, because the alerts are undelivered until their retry. */

@@ -1,3 +1,4 @@
+import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import { toTimestamp } from '../../../base/time/time-format.ts';
 import type { IntegrationHealthView } from '../../../contract/receivers.ts';
 import { errorView, personView } from '../../../explain/recipient-views.ts';
@@ -6,17 +7,17 @@ import type { RecipientReader, StepSummary } from '../../../generation/recipient
 import { parseIntegrationName } from '../../../notify/notifier.ts';
 
 /** The steps of a team that reach one person by one method, such as on call and as the backup, share a row. */
-export function healthViews(
+export function* healthViews(
   all: readonly HealthSummary[],
   recipients: RecipientReader,
-): readonly IntegrationHealthView[] {
+): Steps<readonly IntegrationHealthView[]> {
   const rows = new Map<string, IntegrationHealthView>();
-  for (const health of all) {
+  yield* forEachInSteps(all, (health) => {
     const view = healthView(health, recipients.stepOf(health.receiver));
     const key = JSON.stringify([view.receiver, view.method, view.integration, view.index]);
     const known = rows.get(key);
     rows.set(key, known === undefined ? view : merge(known, view));
-  }
+  });
   return [...rows.values()];
 }
 

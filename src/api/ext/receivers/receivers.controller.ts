@@ -1,6 +1,7 @@
 import { Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { CodedError, messageOf, stackOf } from '../../../base/errors.ts';
+import { TimeSlices } from '../../../base/time-slices.ts';
 import { ChangedFiles } from '../../../config/changed-files.ts';
 import { changedFileNote } from '../../../contract/changed-file-note.ts';
 import { Calls } from '../../../notify/calls/calls.ts';
@@ -47,6 +48,7 @@ export class ReceiversController {
     private readonly calls: Calls,
     private readonly changedFiles: ChangedFiles,
     private readonly audit: Audit,
+    private readonly slices: TimeSlices,
   ) {}
 
   @Get('health')
@@ -59,10 +61,9 @@ export class ReceiversController {
     @Query({ schema: healthQuery }) { person }: z.infer<typeof healthQuery>,
   ): Promise<ReceiversHealthResponse> {
     const { integrations, unavailablePeers } = await this.receiverHealth.read();
+    const views = await this.slices.run(healthViews(integrations, this.groups.current.recipients));
     return {
-      integrations: healthViews(integrations, this.groups.current.recipients).filter(
-        (each) => person === undefined || each.person === person,
-      ),
+      integrations: views.filter((each) => person === undefined || each.person === person),
       ...unavailablePeersField(unavailablePeers),
     };
   }
