@@ -211,9 +211,8 @@ describe('a request', () => {
   it('closes the oldest idle connection beyond the heap share', async () => {
     const [oldest, kept] = [await startTestServer(), await startTestServer()];
     const sender = createSender({}, { idleConnections: new IdleConnections(Infinity, 4096) });
-    for (const { origin } of [oldest, kept, kept]) await sender.send(post(origin));
-    await oldest.disconnected();
-    expect(kept.connections()).toBe(1);
+    for (const { origin } of [oldest, kept, kept, oldest]) await sender.send(post(origin));
+    expect([oldest.connections(), kept.connections()]).toEqual([2, 1]);
   });
 
   it('does not retain the request that opened an idle connection', async () => {
