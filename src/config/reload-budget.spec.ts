@@ -1,6 +1,9 @@
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import type { Heap } from '../base/memory/heap.ts';
-import { finish, type Steps } from '../base/time-slices.ts';
+import { type Heap, UNLIMITED_HEAP } from '../base/memory/heap.ts';
+import { NodeHeap } from '../base/node/node-heap.ts';
+import { ManualClock } from '../base/testing/manual-clock.ts';
+import { finish, type Steps, TimeSlices } from '../base/time-slices.ts';
 import { ReloadBudget } from './reload-budget.ts';
 
 const MIB = 1024 * 1024;
@@ -33,6 +36,26 @@ describe('ReloadBudget', () => {
 
   it('stops a load that outgrows its estimate', () => {
     expect(() => reload('{}', { liveMib: 100 })).toThrow('needs more than');
+  });
+
+  it('does not retain a stopped load in its error', async () => {
+    let usedBytes = 0;
+    const heap = { ...UNLIMITED_HEAP, limitBytes: 100 * MIB, usedBytes: () => usedBytes };
+    const parts: WeakRef<object>[] = [];
+    function* load(): Steps<object> {
+      const config = {};
+      parts.push(new WeakRef(config));
+      for (; usedBytes < 2 * heap.limitBytes; usedBytes += MIB) yield;
+      return config;
+    }
+    const clock = new ManualClock();
+    const budget = new ReloadBudget(heap, clock);
+    const error = await new TimeSlices(clock).run(budget.run([], load())).catch((e: unknown) => e);
+    // A WeakRef keeps its target alive until the current job ends.
+    await setImmediate();
+    new NodeHeap().collectGarbage();
+    expect(parts.map((each) => each.deref())).toEqual([undefined]);
+    expect(error).toMatchObject({ code: 'config-too-large' });
   });
 
   it('does not count garbage', () => {

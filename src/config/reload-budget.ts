@@ -81,12 +81,16 @@ export class ReloadBudget implements MemoryBudget {
     const heapMib = mib((usedBytes + 2 * neededBytes) / REJECT_SHARE);
     // By default, the heap limit is half of the memory limit.
     const memoryMib = Math.ceil((2 * heapMib) / LIMIT_STEP_MIB) * LIMIT_STEP_MIB;
-    return new CodedError(
+    const error = new CodedError(
       'config-too-large',
       `not enough memory to reload: the configuration needs ${precision} ${mib(neededBytes)} MiB of heap, and ` +
         `${mib(usedBytes)} of ${mib(this.#heap.limitBytes)} MiB are in use; ` +
         `raise the memory limit to at least ${memoryMib} MiB (a heap of ${memoryMib / 2} MiB)`,
     );
+    // Until its stack is read, an error retains the closures of its frames. These hold the stopped load, which would count
+    // against new alerts while the failure is audited.
+    error.stack = String(error.stack);
+    return error;
   }
 }
 
