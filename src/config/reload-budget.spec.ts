@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import { type Heap, UNLIMITED_HEAP } from '../base/memory/heap.ts';
+import type { Heap } from '../base/memory/heap.ts';
 import { NodeHeap } from '../base/node/node-heap.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { finish, type Steps, TimeSlices } from '../base/time-slices.ts';
@@ -40,7 +40,11 @@ describe('ReloadBudget', () => {
 
   it('does not retain a stopped load in its error', async () => {
     let usedBytes = 0;
-    const heap = { ...UNLIMITED_HEAP, limitBytes: 100 * MIB, usedBytes: () => usedBytes };
+    const heap: Heap = {
+      limitBytes: 100 * MIB,
+      usedBytes: () => usedBytes,
+      collectGarbage: () => undefined,
+    };
     const parts: WeakRef<object>[] = [];
     function* load(): Steps<object> {
       const config = {};
