@@ -17,7 +17,7 @@ import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { compareBy, rankOf } from '../ext/alerts/sort-order.ts';
-import { groupKeysOf, type Notified, NotifiedGroups } from './notified-groups.ts';
+import { groupKeysOf, groupLabelsText, type Notified, NotifiedGroups } from './notified-groups.ts';
 
 /** The firing alerts of a link's groups, most severe and newest first, and muted ones last. */
 export interface LinkedAlerts {
@@ -26,7 +26,7 @@ export interface LinkedAlerts {
   readonly alerts: readonly Alert[];
   /** The mutes of the alerts that an answer covers only if the user selects them. Empty for a reassigned alert. */
   readonly muted: ReadonlyMap<LabelSet, readonly MuteView[]>;
-  /** From `linkedGroup`. */
+  /** From `linkedGroup`. Includes the groups that continue the link's own after a route edit. */
   readonly groups: ReadonlySet<string>;
 }
 
@@ -99,12 +99,17 @@ export class LinkedAlertsLookup {
   }
 
   /** Several receivers can have the same group, so alerts are deduplicated. */
-  *#firing(linked: ReadonlySet<string>): Steps<LinkedAlerts> {
-    const { groupKeys, hashes } = yield* this.notified.find(linked);
+  *#firing(own: ReadonlySet<string>): Steps<LinkedAlerts> {
+    const notified = yield* this.notified.find(own);
+    const { groupKeys, hashes } = notified;
+    const successors = new Set<string>();
     const found = new Map<LabelSet, Alert>();
     yield* forEachInSteps(hashes.size === 0 ? [] : this.store.snapshot(), (alert) => {
-      if (hashes.has(this.notified.hashOf(alert))) found.set(alert.labels, alert);
+      if (!hashes.has(this.notified.hashOf(alert))) return;
+      found.set(alert.labels, alert);
+      for (const key of this.notified.successorsOf(alert, notified)) successors.add(key);
     });
+    const linked = new Set([...own, ...Array.from(successors, (key) => linkedGroup(key))]);
     const groups = this.groups.current;
     const groupLabels = new Map([...groupKeys].map((key) => [key, groupLabelsOf(key)]));
     yield* forEachInSteps([...groups.all()], ({ group: live }) => {
@@ -150,7 +155,7 @@ export class LinkedAlertsLookup {
 /** The inverse of `groupKeyOf`. Empty if a label value contains the separator. */
 function groupLabelsOf(groupKey: string): Pairs {
   try {
-    const matchers = parseMatchersUtf8(groupKey.slice(groupKey.lastIndexOf('}:{') + 2));
+    const matchers = parseMatchersUtf8(groupLabelsText(groupKey));
     return Pairs.of(Object.fromEntries(matchers.map(({ name, value }) => [name, value])));
   } catch {
     return Pairs.of({});

@@ -20,6 +20,8 @@ const CHECK_INTERVAL_MS = 15_000;
 export interface Notified {
   /** Omits the groups whose log entries have expired. */
   readonly groupKeys: ReadonlySet<string>;
+  /** From `destinationOf`. */
+  readonly destinations: ReadonlySet<string>;
   readonly hashes: ReadonlySet<bigint>;
   /** The alerts that no notification is known to have resolved. */
   readonly firing: ReadonlySet<bigint>;
@@ -53,17 +55,31 @@ export class NotifiedGroups {
   *find(linked: ReadonlySet<string>): Steps<Notified> {
     const moved = [...linked].flatMap((group) => this.links.movedAlertsOf(group));
     const groupKeys = new Set<string>();
+    const destinations = new Set<string>();
     const hashes = new Set(moved.flatMap(decodeHashes));
     const firing = new Set(hashes);
     yield* forEachInSteps(this.log.entries(), (entry) => {
       if (!linked.has(linkedGroup(entry.groupKey))) return;
       groupKeys.add(entry.groupKey);
+      destinations.add(destinationOf(entry.receiver.groupName, entry.groupKey));
       for (const hash of hashesOf(entry)) {
         hashes.add(hash);
         if (mayShowFiring(entry.delivery, hash)) firing.add(hash);
       }
     });
-    return { groupKeys, hashes, firing };
+    return { groupKeys, destinations, hashes, firing };
+  }
+
+  /** The keys of the groups to which a route edit has moved a notified alert, if they have the same receiver and group labels. */
+  successorsOf({ labels }: Alert, { groupKeys, destinations }: Notified): readonly string[] {
+    const current = this.groups.current.routes.tree.match(labels).map((route) => ({
+      logName: route.stepId ?? route.options.receiver,
+      key: route.groupKey(route.groupLabels(labels)),
+    }));
+    if (current.some(({ key }) => groupKeys.has(key))) return [];
+    return current
+      .filter(({ logName, key }) => destinations.has(destinationOf(logName, key)))
+      .map(({ key }) => key);
   }
 
   hashOf({ labels }: Alert): bigint {
@@ -96,6 +112,16 @@ export class NotifiedGroups {
 /** Includes the alerts of requests with an unknown outcome, which only have a mark. */
 function hashesOf({ firing, resolved, delivery }: LogEntry): readonly bigint[] {
   return [...firing, ...resolved, ...delivery.marks.keys()];
+}
+
+/** Identifies a group without the matchers of its route. */
+function destinationOf(logName: string, groupKey: string): string {
+  return `${logName}\n${groupLabelsText(groupKey)}`;
+}
+
+/** Incomplete if a label value contains the separator. */
+export function groupLabelsText(groupKey: string): string {
+  return groupKey.slice(groupKey.lastIndexOf('}:{') + 2);
 }
 
 export function groupKeysOf({ labels }: Alert, tree: RouteTree): readonly string[] {

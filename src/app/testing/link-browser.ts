@@ -50,6 +50,10 @@ export class LinkBrowser {
     );
   }
 
+  check(name: string): void {
+    this.html = this.html.replace(`name="${name}">`, `name="${name}" checked>`);
+  }
+
   /** Submits the named button or field of the page with the checked alerts, and follows a redirect. */
   async press(name: string, comment = ''): Promise<void> {
     await this.#team.cluster.advance(2000);
@@ -62,6 +66,7 @@ export class LinkBrowser {
         ? /"hidden" name="alert" value="(\w+)"/g
         : /name="alert" value="(\w+)" checked/g;
     for (const [, value = ''] of this.html.matchAll(inputs)) fields.push(['alert', value]);
+    if (this.html.includes('name="include-new" checked')) fields.push(['include-new', 'on']);
     const [, to] = /name="to" value="([^"]*)/.exec(this.html) ?? [];
     if (to !== undefined) fields.push(['to', to]);
     const body = new URLSearchParams([

@@ -13,6 +13,7 @@ import { EscalationRequests } from '../escalation/escalation-requests.ts';
 import { NotificationLog } from '../../notify/log/notification-log.ts';
 
 const ROUTE = `'team!="payments"'`;
+const INCLUDE_NEW = 'name="include-new"';
 const withMatcher = (text: string): string => text.replace(ROUTE, `${ROUTE}, 'env!="test"'`);
 const withGroupBy = (text: string): string => text.replace('[alertname, team]', '[severity]');
 const withName = (text: string): string =>
@@ -86,6 +87,31 @@ describe('a link from before a route edit', () => {
     await browser.load();
     expect(browser.html).toContain('1 alert firing');
     expect(browser.html).not.toContain('Unrelated');
+  });
+
+  it('includes new alerts if its group continues under another key', async () => {
+    const [team, browser] = await paged();
+    await team.reload(withMatcher);
+    await browser.load();
+    expect(browser.html).toContain(INCLUDE_NEW);
+    browser.check('include-new');
+    await browser.press('seen');
+    post(team, ['db-2']);
+    await team.cluster.advance(12 * MINUTE_MS);
+    await browser.load();
+    expect(browser.html).toMatch(/All firing alerts are acknowledged[^]*name="extend"[^]*db-2/);
+    expect(team.calls).toHaveLength(1);
+  });
+
+  it.each([
+    ['a wider group', withGroupBy],
+    ['another receiver', withName],
+  ])('does not offer to include the new alerts of %s', async (_change, edit) => {
+    const [team, browser] = await paged();
+    await team.reload(edit);
+    await browser.load();
+    expect(browser.html).toContain('1 alert firing');
+    expect(browser.html).not.toContain(INCLUDE_NEW);
   });
 
   it('outlasts the log entries of its group', async () => {
