@@ -98,6 +98,32 @@ describe('an unanswered page', () => {
     expect(await unanswered(engine)).toBe('1 since 02:00: alice (email), bob (email)');
   });
 
+  it.each([
+    ['matchers', '[team=ops]', '[team=ops, env!=test]'],
+    ['group_by', '[alertname]', '[team]'],
+  ])('names everyone who was paged before an edit of %s', async (_, before, after) => {
+    const engine = await runUntil('02:01');
+    await engine.override('ops', 'bob', MINUTE_MS);
+    await engine.until('02:12');
+    const paged = await unanswered(engine);
+    expect(paged).toBe('1 since 02:00: bob (email, call), alice (email, call)');
+    await engine.reload({ main: FILES.main.replace(before, after) });
+    const seen = [await unanswered(engine)];
+    for (const time of ['02:13', '02:20']) {
+      await engine.until(time);
+      seen.push(await unanswered(engine));
+    }
+    expect(seen).toEqual([paged, paged, paged]);
+  });
+
+  it('names everyone who was paged while a reverted route edit was in effect', async () => {
+    const engine = await runUntil('02:01');
+    await engine.reload({ main: FILES.main.replace('[team=ops]', '[team=ops, env!=test]') });
+    await engine.until('02:12');
+    await engine.reload(FILES);
+    expect(await unanswered(engine)).toBe('1 since 02:00: alice (email, call), bob (call)');
+  });
+
   it('omits a page that was not delivered', async () => {
     const engine = await runUntil('02:01');
     engine.cut('alice/call');
