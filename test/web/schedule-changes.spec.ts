@@ -109,7 +109,7 @@ it('lists past shifts, and marks the time without a record as computed or unknow
 it('repeats a change whose response was lost, and explains a rejection in Chinese', async () => {
   const { page } = await browser.open(world.at('#/on-call?view=list'));
   const card = page.getByRole('region', { name: 'db', exact: true });
-  const confirmTwice = async (name: string): Promise<void> => {
+  const confirmTwice = async (name: string, member: string): Promise<void> => {
     let isLosing = true;
     await page.route(/\/(overrides|changes)\/[^/]+$/, async (route) => {
       const response = await route.fetch();
@@ -119,6 +119,10 @@ it('repeats a change whose response was lost, and explains a rejection in Chines
     await page.locator('.change-preview li').first().waitFor();
     await button.click();
     await page.getByRole('dialog').getByRole('alert').waitFor();
+    await onCall(page, 'db', member);
+    // A preview that is refetched with the schedule has arrived by the end of a later request.
+    await page.waitForResponse(/\/v1\/changes/);
+    expect(await page.locator('.change-preview').innerText()).toContain(`${member} instead of`);
     isLosing = false;
     await button.click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
@@ -126,8 +130,7 @@ it('repeats a change whose response was lost, and explains a rejection in Chines
   await card.getByRole('button', { name: 'Cover' }).first().click();
   await page.getByLabel('Member').selectOption('bob');
   await page.getByLabel('Created by').fill('bob');
-  await confirmTwice('Save override');
-  await onCall(page, 'db', 'bob');
+  await confirmTwice('Save override', 'bob');
 
   const chinese = (await browser.open(world.at('#/on-call'), { language: 'zh-CN' })).page;
   await chinese.getByRole('button', { name: '添加替班' }).first().click();
@@ -136,8 +139,7 @@ it('repeats a change whose response was lost, and explains a rejection in Chines
   await chinese.close();
 
   await card.getByRole('button', { name: 'Delete', exact: true }).click();
-  await confirmTwice('Delete');
-  await onCall(page, 'db', 'alice');
+  await confirmTwice('Delete', 'alice');
   await page.close();
 });
 

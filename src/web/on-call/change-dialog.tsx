@@ -1,5 +1,6 @@
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import type { OverridePreview } from '../../contract/schedules.ts';
+import { isLostResponse } from '../base/http.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import {
@@ -33,15 +34,23 @@ export function ChangeDialog(props: ChangeDialogProps): ReactElement {
   const { title, submitLabel, done, change, comment, children } = props;
   const t = useT();
   const createdBy = useAuthor();
-  const preview = useChangePreview(change);
+  // After a lost response, the change may be stored, so a new preview of it would list no effect.
+  const [sent, setSent] = useState<string>();
+  const preview = useChangePreview(change, sent !== JSON.stringify(change));
   const submit = async (wanted?: ScheduleChange, note = ''): Promise<string> => {
     if (wanted === undefined) throw new Error(t('rejected.pastEnd'));
     const shown = preview.isPlaceholderData ? undefined : preview.data;
     const fresh = shown && (await fetchChangePreview(wanted));
     // A change that is repeated after a lost response moves no duty.
-    if (fresh?.changes.length && dutiesOf(fresh) !== dutiesOf(shown))
+    if (fresh?.changes.length && dutiesOf(fresh) !== dutiesOf(shown)) {
+      setSent(undefined);
       throw new Error(t('onCall.previewChanged'));
-    await changeSchedule(wanted, { createdBy, comment: note.trim() });
+    }
+    setSent(JSON.stringify(change));
+    await changeSchedule(wanted, { createdBy, comment: note.trim() }).catch((error: unknown) => {
+      if (!isLostResponse(error)) setSent(undefined);
+      throw error;
+    });
     return done;
   };
   return (

@@ -97,12 +97,13 @@ function changePath(change: ScheduleChange): string {
   return `${pathOf(change.schedule)}/${resource}/${id}`;
 }
 
-/** Disabled without a change. */
 export function useChangePreview(
   change: ScheduleChange | undefined,
+  enabled: boolean,
 ): UseQueryResult<OverridePreview> {
   return useQuery({
     queryKey: ['change-preview', change],
+    enabled,
     refetchInterval: useRefreshInterval(),
     gcTime: 0,
     queryFn: change === undefined ? skipToken : ({ signal }) => fetchChangePreview(change, signal),
