@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { AccessFiles } from '../support/access.ts';
 import { httpRequest } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { World } from './world.ts';
@@ -84,4 +85,23 @@ it('the Status page shows a secret file that is unreadable, and no other warning
   await panel.getByText('1 configuration warning').waitFor();
   expect(await panel.innerText()).toMatch(/Secret file is unreadable\n.*\/missing\/url/);
   await page.close();
+});
+
+it('advises an integration for a team that has none', async () => {
+  const files = new AccessFiles(`
+people: [{ name: alice }]
+contact_methods: [{ name: call, webhook_configs: [{ url: 'http://127.0.0.1:1/' }] }]
+receivers: [{ name: team, escalation: { steps: [{ by: call, to: alice }] } }]
+`);
+  const flags = [`--config.extensions=${files.directory}/extensions.yml`];
+  const team = await World.start({ config: () => configWith('{}'), flags });
+  try {
+    const { page } = await browser.open(team.at('#/routes'), { language: 'zh-CN' });
+    const warning = page.getByRole('listitem').filter({ hasText: 'undefined_name' });
+    expect(await warning.innerText()).toMatch(/添加集成[^]*has no integrations/);
+    await page.close();
+  } finally {
+    await team.stop();
+    files.remove();
+  }
 });

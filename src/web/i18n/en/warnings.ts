@@ -30,5 +30,5 @@ export const warnings = {
   'warnings.rotation_member_unused': 'Member is never on call',
   'warnings.schedule_conflict': 'Escalation pages the same person twice',
   'warnings.schedule_gap': 'Nobody on call',
-  'warnings.undefined_name': 'Undefined reference',
+  'warnings.undefined_name': 'Undefined reference or missing integration',
 } as const;

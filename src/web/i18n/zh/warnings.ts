@@ -34,5 +34,5 @@ export const warnings = {
   'warnings.rotation_member_unused': '有成员永远不会值班：请调整轮值',
   'warnings.schedule_conflict': '升级会重复呼叫同一个人：请调整成员顺序',
   'warnings.schedule_gap': '值班表存在无人值班的时段：请添加轮值',
-  'warnings.undefined_name': '引用的名称未定义：请在主配置文件中定义，或删除该引用',
+  'warnings.undefined_name': '名称未定义或接收者没有集成：请按下方说明定义该名称，或添加集成',
 };
