@@ -276,3 +276,36 @@ describe('an abandoned form', () => {
     await page.close();
   });
 });
+
+it('keeps its submit button clear of a toast on a phone', async () => {
+  const id = await world.silence({ alertname: 'Backup' });
+  const { page } = await browser.open(world.at(`#/silences/${id}`), { phone: true });
+  // The toast of an error stays until it is dismissed.
+  await page.route('**/v1/silences', (route) => route.abort());
+  await page.getByRole('button', { name: '+1h' }).click();
+  await page.locator('.toast').waitFor();
+  await page.goto(world.at('#/silences/new'));
+  for (const height of [560, 680, 760]) {
+    await page.setViewportSize({ width: 390, height });
+    const button = await page.locator('button[type=submit]').boundingBox();
+    const toast = await page.locator('.toast').boundingBox();
+    expect((toast?.y ?? NaN) + (toast?.height ?? NaN)).toBeLessThanOrEqual(button?.y ?? NaN);
+  }
+  await page.close();
+});
+
+it('shows the error of a long form on a phone without scrolling', async () => {
+  const { page } = await browser.open(world.at('#/silences/new?filter=a%3Db'), { phone: true });
+  await page.setViewportSize({ width: 390, height: 480 });
+  await page.route('**/v1/silences', (route) => route.abort());
+  await page.getByLabel('Comment').fill('maintenance');
+  await page.getByLabel('Created by').fill('ada');
+  await page.getByRole('heading', { name: 'New silence' }).scrollIntoViewIfNeeded();
+  await page.keyboard.press('Control+Enter');
+  const isOnTop = await page.getByText('No response from the server').evaluate((error) => {
+    const { x, y } = error.getBoundingClientRect();
+    return document.elementFromPoint(x + 2, y + 2) === error;
+  });
+  expect(isOnTop).toBe(true);
+  await page.close();
+});

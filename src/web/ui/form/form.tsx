@@ -75,8 +75,9 @@ export function Form(
       }}
     >
       <TriedContext value={tried}>{props.children}</TriedContext>
-      {error !== null && !(error instanceof NotSaved) && <FormError>{textOf(error)}</FormError>}
       <div className="actions form-buttons">
+        {/* On a phone, only this bar is always visible. */}
+        {error !== null && !(error instanceof NotSaved) && <FormError>{textOf(error)}</FormError>}
         <button
           type="submit"
           className={`button ${isDangerous ? 'button-danger' : 'button-primary'}`}
