@@ -30,6 +30,13 @@ describe('coversAlert', () => {
     expect(coversAlert(SCOPES, labels)).toBe(expected);
   });
 
+  it.each([
+    ['team=~"db.*"', 'db\r'],
+    ['team=~"\\\\S+"', '数据\u3000库'],
+  ])('does not reject a value that RE2 matches with %s', (matcher, team) => {
+    expect(coversAlert([parse(matcher)], { team })).toBe(true);
+  });
+
   it('leaves a pattern that JavaScript cannot evaluate to the server', () => {
     expect(coversAlert([parse('team=~"[[:alpha:]]+"')], { team: 'db' })).toBe(true);
   });

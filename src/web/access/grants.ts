@@ -70,6 +70,8 @@ function contradicts(matchers: Matchers, required: Matcher): boolean {
 
 function mayMatch({ operator, value: expected }: Matcher, value: string): boolean {
   if (!operator.endsWith('~')) return (value === expected) === (operator === '=');
+  // `.` and `\s` match other white space in RE2.
+  if (/[^\S ]/.test(value)) return true;
   try {
     // Unicode mode rejects the RE2 syntax that JavaScript would otherwise misread.
     return new RegExp(`^(?:${expected})$`, 'u').test(value) === (operator === '=~');

@@ -1,27 +1,33 @@
 import type { ReactElement } from 'react';
-import type { Matcher } from '../base/matchers.ts';
-import { formatDuration } from '../base/time.ts';
+import { formatDuration, HOUR_MS } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
-import { Icon } from '../ui/icons.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { usePermissions } from './use-permissions.ts';
 
 /** The usual ways to require a non-empty comment: `\S`, `.+`, `.*\S.*` and similar. */
 const ANY_COMMENT = /^(\.\*)?(\\S|\.)\+?(\.\*)?$/;
 
-/** The user's scope and the silence rules, above the silence form. Warns if `matchers` are outside the scope. */
+const PRESETS_MS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR_MS);
+
+/** Omits the durations that the silence rules reject. */
+export function useSilencePresets(): readonly number[] {
+  const { maxDurationMs = Infinity } = useMe().data?.rules ?? {};
+  return PRESETS_MS.filter((ms) => ms <= maxDurationMs);
+}
+
+/** The user's scope and the silence rules, above the silence form. `isForbidden` comes from the server's preview. */
 export function SilenceLimits({
-  matchers,
+  isForbidden = false,
 }: {
-  readonly matchers: readonly Matcher[];
+  readonly isForbidden?: boolean | undefined;
 }): ReactElement | null {
   const t = useT();
   const language = useLanguage();
   const { maxDurationMs, commentPattern, requireOneOf = [] } = useMe().data?.rules ?? {};
-  const { scopeText, denial } = usePermissions();
-  const problem = denial({ matcherSets: [matchers] });
+  const { scopeText } = usePermissions();
   const limits = [
-    problem === undefined && scopeText && t('access.form.scope', { scope: scopeText }),
+    scopeText && t('access.form.scope', { scope: scopeText }),
     maxDurationMs && t('access.form.duration', { time: formatDuration(maxDurationMs, language) }),
     requireOneOf.length > 0 &&
       t('access.form.labels', { labels: requireOneOf.join(t('access.or')) }),
@@ -30,15 +36,10 @@ export function SilenceLimits({
         pattern: commentPattern,
       }),
   ].filter((limit) => typeof limit === 'string');
-  if (problem === undefined && limits.length === 0) return null;
+  if (!isForbidden && limits.length === 0) return null;
   return (
     <>
-      {problem !== undefined && (
-        <div className="warning-box" role="alert">
-          <Icon name="shield" />
-          {problem}
-        </div>
-      )}
+      {isForbidden && <WarningBox>{t('access.form.forbidden')}</WarningBox>}
       <ul className="silence-limits soft">
         {limits.map((limit) => (
           <li key={limit}>{limit}</li>

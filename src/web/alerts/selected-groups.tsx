@@ -110,15 +110,9 @@ function useGroupSilences(): (rows: readonly ChosenGroup[]) => Promise<readonly 
     const own = groupMatchers(view, group);
     if (own.every(isBroad)) throw new Error(t('silenceGroups.tooBroad', { name }));
     const matchers = withGrant(scopes, own);
-    const { alerts } = await fetchPreview({ matchers, limit: 0 });
-    return {
-      id: group.id,
-      key: randomId(),
-      name,
-      matchers,
-      alerts,
-      unseen: Math.max(0, alerts - group.counts.total),
-    };
+    const preview = await fetchPreview({ matchers, limit: 0 });
+    const unseen = Math.max(0, preview.alerts - group.counts.total);
+    return { ...preview, id: group.id, key: randomId(), name, matchers, unseen };
   };
   return async (rows) => {
     const results = await settleEach(rows, ({ group }) => silenceOf(group));

@@ -15,14 +15,7 @@ import { type Editor, EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { Time } from '../ui/time.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
 import { ContradictionWarning } from './contradiction-warning.tsx';
-import {
-  draftFromSilence,
-  matchersOfDraft,
-  problemsOf,
-  timesOf,
-  type Draft,
-  type DraftProblem,
-} from './draft.ts';
+import { draftFromSilence, problemsOf, timesOf, type Draft, type DraftProblem } from './draft.ts';
 import { OtherAddresses } from './other-addresses.tsx';
 import { Preview } from './preview.tsx';
 import { RelatedSilences } from './related-silences.tsx';
@@ -138,7 +131,9 @@ function Fields({
   };
   return (
     <>
-      <SilenceLimits matchers={matchersOfDraft(draft)} />
+      <SilenceLimits
+        isForbidden={affected.matchers.length > 0 && affected.preview.data?.forbidden}
+      />
       <MatcherFields
         hasScopes={hasScopes}
         alert={alert}

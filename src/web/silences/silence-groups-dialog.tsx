@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
-import { SilenceLimits } from '../access/silence-limits.tsx';
+import type { PreviewResponse } from '../../contract/silences.ts';
+import { SilenceLimits, useSilencePresets } from '../access/silence-limits.tsx';
 import type { Matcher } from '../base/matchers.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
@@ -16,17 +17,15 @@ import {
   useBatch,
 } from '../ui/form/use-batch.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
-import { DEFAULT_DURATION_MS, PRESETS_MS } from './draft.ts';
+import { DEFAULT_DURATION_MS } from './draft.ts';
 import { SilenceMatchers } from './silence-matchers.tsx';
 
 /** The silence for one row of the alert list. */
-export interface GroupSilence extends BatchItem {
+export interface GroupSilence extends BatchItem, Pick<PreviewResponse, 'alerts' | 'forbidden'> {
   /** The idempotency key of its request. */
   readonly key: string;
   readonly matchers: readonly Matcher[];
-  /** The number of firing alerts that it matches. */
-  readonly alerts: number;
-  /** How many of those the row did not show. */
+  /** How many of its `alerts` the row did not show. */
   readonly unseen: number;
 }
 
@@ -34,6 +33,7 @@ export interface GroupSilence extends BatchItem {
 export function SilenceGroupsDialog(source: BatchSource<GroupSilence>): ReactElement {
   const t = useT();
   const language = useLanguage();
+  const presetsMs = useSilencePresets();
   const createdBy = useAuthor();
   const { items, loadError, send } = useBatch(source);
   const [durationMs, setDurationMs] = useState(DEFAULT_DURATION_MS);
@@ -75,8 +75,8 @@ export function SilenceGroupsDialog(source: BatchSource<GroupSilence>): ReactEle
           )}
         </BatchList>
       )}
-      <SilenceLimits matchers={items?.[0]?.matchers ?? []} />
-      <Durations chosenMs={durationMs} presetsMs={PRESETS_MS} onChoose={setDurationMs} />
+      <SilenceLimits isForbidden={items?.some(({ forbidden }) => forbidden)} />
+      <Durations chosenMs={durationMs} presetsMs={presetsMs} onChoose={setDurationMs} />
       <AuthorField label={t('silence.createdBy')} />
       <TextField
         label={t('silence.comment')}

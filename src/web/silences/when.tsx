@@ -1,11 +1,13 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import { useSilencePresets } from '../access/silence-limits.tsx';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { formatDuration, formatTimestamp, MINUTE_MS, parseDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { Durations } from '../ui/form/fields.tsx';
 import { Icon } from '../ui/icons.tsx';
-import { extensionMsOf, isDurationInvalid, PRESETS_MS, timesOf, type Draft } from './draft.ts';
+import { extensionMsOf, isDurationInvalid, timesOf, type Draft } from './draft.ts';
 import { TimeFields } from './time-fields.tsx';
 
 interface WhenProps {
@@ -19,32 +21,19 @@ interface WhenProps {
 /** The duration fields: presets, a custom duration and the start and end. */
 export function When({ draft, problem, tried, onChange }: WhenProps): ReactElement {
   const t = useT();
-  const language = useLanguage();
   const [showsTimes, setShowsTimes] = useState(false);
   const [typing, setTyping] = useState(false);
   const isInvalid = isDurationInvalid(draft);
   return (
-    <fieldset className="field when">
-      <legend className="field-label">{t('when.title')}</legend>
-      <div className="presets">
-        {PRESETS_MS.map((ms) => (
-          <button
-            key={ms}
-            type="button"
-            className="preset"
-            aria-pressed={!isInvalid && draft.endMs === undefined && draft.durationMs === ms}
-            onClick={() =>
-              onChange({
-                durationMs: ms,
-                durationText: '',
-                endMs: undefined,
-                incompleteEnd: undefined,
-              })
-            }
-          >
-            {formatDuration(ms, language)}
-          </button>
-        ))}
+    <div className="field when">
+      <span className="field-label">{t('when.title')}</span>
+      <Durations
+        chosenMs={isInvalid || draft.endMs !== undefined ? undefined : draft.durationMs}
+        presetsMs={useSilencePresets()}
+        onChoose={(durationMs) =>
+          onChange({ durationMs, durationText: '', endMs: undefined, incompleteEnd: undefined })
+        }
+      >
         <CustomDuration draft={draft} onChange={onChange} onTyping={setTyping} />
         <button
           type="button"
@@ -55,7 +44,7 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
           <Icon name="clock" size={14} />
           {t('when.calendar')}
         </button>
-      </div>
+      </Durations>
       {!isInvalid && <Summary draft={draft} />}
       {!isInvalid && <LengthChange draft={draft} />}
       {isInvalid && (tried || !typing) && (
@@ -69,7 +58,7 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
         </span>
       )}
       {showsTimes && <TimeFields draft={draft} onChange={onChange} />}
-    </fieldset>
+    </div>
   );
 }
 

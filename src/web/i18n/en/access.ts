@@ -28,6 +28,8 @@ export const access = {
   'access.needsRole': 'You need the responder role to do this.',
   'access.alertOutside': 'You can act only on alerts with {scope}.',
   'access.silenceOutside': 'You can create and change only silences with {scope}.',
+  'rejected.forbidden': 'You do not have permission to do this.',
+  'access.form.forbidden': 'You may not create a silence with these matchers.',
   'access.form.scope': 'Your silences must include {scope}.',
   'access.form.duration': 'Maximum duration: {time}.',
   'access.form.labels': 'An exact value for {labels} is required.',

@@ -28,6 +28,8 @@ export const access = {
   'access.needsRole': '需要响应者角色才能执行此操作。',
   'access.alertOutside': '你只能操作带有 {scope} 的告警。',
   'access.silenceOutside': '你只能创建和修改包含 {scope} 的静默。',
+  'rejected.forbidden': '你没有权限执行此操作。',
+  'access.form.forbidden': '你不能使用这些匹配器创建静默。',
   'access.form.scope': '你的静默必须包含 {scope}。',
   'access.form.duration': '最长时长：{time}。',
   'access.form.labels': '必须为 {labels} 指定确切的值。',

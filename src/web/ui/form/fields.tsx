@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactElement } from 'react';
+import type { ComponentProps, ReactElement, ReactNode } from 'react';
 import { changePreferences, usePreferences } from '../../base/preferences.ts';
 import { formatDuration } from '../../base/time.ts';
 import { useLanguage, useT } from '../../i18n/i18n.tsx';
@@ -74,15 +74,13 @@ export function AuthorField({ label }: { readonly label: string }): ReactElement
 }
 
 /** A duration of 0 means until resolved. */
-export function Durations({
-  chosenMs,
-  presetsMs,
-  onChoose,
-}: {
+export function Durations(props: {
   readonly chosenMs: number | undefined;
   readonly presetsMs: readonly number[];
   readonly onChoose: (ms: number) => void;
+  readonly children?: ReactNode;
 }): ReactElement {
+  const { chosenMs, presetsMs, onChoose, children } = props;
   const t = useT();
   const language = useLanguage();
   return (
@@ -98,6 +96,7 @@ export function Durations({
           {ms === 0 ? t('acknowledge.untilResolved') : formatDuration(ms, language)}
         </button>
       ))}
+      {children}
     </div>
   );
 }
