@@ -11,8 +11,9 @@ import { World } from './world.ts';
 
 // The receiver `alice` must not be reachable through the person of that name.
 const config = (sink: WebhookSink): string => `
-route: { receiver: ops, group_by: [team], group_wait: 0s }
+route: { receiver: ops, group_by: [team], group_wait: 0s, routes: [{ receiver: chat, matchers: [team=chat] }] }
 receivers:
+  - { name: chat }
   - { name: ops, webhook_configs: [{ url: '${sink.url()}' }] }
   - { name: alice, webhook_configs: [{ url: '${sink.url()}' }] }
 `;
@@ -39,12 +40,14 @@ let directory: string;
 let phones: WebhookSink;
 let world: World;
 
-async function openAsAlice(hash: string): Promise<Page> {
+async function openAs(user: string, hash: string): Promise<Page> {
   const { page } = await browser.open('about:blank');
-  await page.setExtraHTTPHeaders({ 'x-forwarded-user': 'a.smith' });
+  await page.setExtraHTTPHeaders({ 'x-forwarded-user': user });
   await page.goto(world.at(hash));
   return page;
 }
+
+const openAsAlice = (hash: string): Promise<Page> => openAs('a.smith', hash);
 
 async function statusOf(user: string, path: string, body = {}): Promise<number> {
   const client = clientOf(world.server.url, { 'x-forwarded-user': user });
@@ -121,6 +124,31 @@ it('tests their own contact methods, and nothing else', async () => {
     ['b.meyer', 'bob'],
   ] as const)
     expect(await statusOf(user, `receivers/${name}/test`)).toBe(403);
+});
+
+it('is warned of a silence that the server would reject, although it names the label', async () => {
+  const page = await openAsAlice(`#/silences/new?filter=${encodeURIComponent('{team=~"ops|db"}')}`);
+  await page.getByRole('alert').getByText('You may not create a silence').waitFor();
+  await page.close();
+});
+
+it('escalates a group whose first 100 alerts have no escalation', async () => {
+  const alerts = Array.from({ length: 101 }, (_, i) => ({
+    labels: { alertname: 'Mixed', instance: `web-${100 + i}`, team: i < 100 ? 'chat' : 'ops' },
+  }));
+  await clientOf(world.server.url, { 'x-forwarded-user': 'prometheus' })(
+    'POST',
+    '/api/v2/alerts',
+    alerts,
+  );
+  const page = await openAs(
+    'bob',
+    '#/alerts?customGrouping=true&group=alertname&filter=alertname%3DMixed',
+  );
+  await page.getByRole('button', { name: 'Reassign' }).waitFor();
+  await page.getByRole('button', { name: 'Escalate now' }).click();
+  await page.getByRole('dialog').getByText('1 of 101 alerts').waitFor();
+  await page.close();
 });
 
 it("is shown with their sign-in ID in a silence's audit log", async () => {

@@ -61,8 +61,12 @@ export class EscalationView {
     return this.#latest(alerts, (alert) => reassignments.currentOf(alert))?.record;
   }
 
+  hasChain(route: Route): boolean {
+    return this.#deps.chains.find(route) !== undefined;
+  }
+
   canReassign(route: Route): boolean {
-    return this.#deps.chains.find(route) !== undefined && !this.targets.isEmpty;
+    return this.hasChain(route) && !this.targets.isEmpty;
   }
 
   /** Whether a reassignment has given the alert to another chain than the route's. */

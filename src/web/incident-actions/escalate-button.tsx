@@ -38,31 +38,36 @@ const fingerprintsOf = (alerts: readonly AlertView[]): readonly string[] =>
   alerts.map(({ fingerprint }) => fingerprint);
 
 /** Renders "Escalate now" if one of the alerts has a next step, and "Reassign" if one has escalation at all. */
-export function EscalateButton({ alerts, group }: EscalateProps): ReactElement | null {
+export function EscalateButton({ alerts, group }: EscalateProps): ReactElement {
   const t = useT();
   const { denial } = usePermissions();
   // The server rejects a list with any alert outside the user's scope. If all are, the button gives the reason.
   const permitted = alerts.filter((alert) => denial({ alerts: [alert] }) === undefined);
   const targets = permitted.length > 0 ? permitted : alerts;
   const { data } = useEscalationPreview(fingerprintsOf(targets), useAuthor());
+  // A preview of the first page says nothing about the other alerts.
+  const partial = group && alerts.length < group.counts.total ? group : undefined;
   const alertsOf = useGroupAlerts();
   const open = async (action: Action): Promise<void> => {
     const all = group ? await alertsOf(group) : targets;
+    if (all.length === 0) throw new Error(denial({ alerts }) ?? t('escalate.none'));
     showDialog(<EscalateDialog action={action} alerts={all} group={group} />);
   };
   const openEscalate = useAction(() => open('escalate'));
   const openReassign = useAction(() => open('reassign'));
-  if (data === undefined) return null;
-  const button = { on: { alerts: targets }, className: 'button button-small' };
+  const button = {
+    on: partial ? { group: partial } : { alerts: targets },
+    className: 'button button-small',
+  };
   return (
     <>
-      {data.recipients.length > 0 && (
+      {(partial ? partial.canEscalate : data?.recipients[0]) && (
         <ActionButton {...button} onClick={openEscalate}>
           <Icon name="send" size={14} />
           {t('escalate.button')}
         </ActionButton>
       )}
-      {data.canReassign && (
+      {(partial ?? data)?.canReassign && (
         <ActionButton {...button} onClick={openReassign}>
           {t('reassign.button')}
         </ActionButton>
