@@ -1,3 +1,4 @@
+import type { ErrorReason } from '../contract/common.ts';
 import { explainOpenSslErrors } from './openssl-errors.ts';
 import { redactPasswords } from './redact-passwords.ts';
 
@@ -9,6 +10,16 @@ export class CodedError extends Error {
     super(message, options);
     this.name = 'CodedError';
     this.code = code;
+  }
+}
+
+/** A change that a user may not make. The API reports `reason`, which the web UI translates. */
+export class RejectedChange extends CodedError {
+  readonly reason: ErrorReason | undefined;
+
+  constructor(code: string, message: string, reason: ErrorReason | undefined) {
+    super(code, message);
+    this.reason = reason;
   }
 }
 

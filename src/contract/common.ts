@@ -33,20 +33,24 @@ export const ACKNOWLEDGEMENT_CHANNELS = ['page', 'link', 'api', 'chat'] as const
 
 const errorReasonSchema = model(
   'ErrorReason',
-  'The cause of a rejected change to a schedule or a silence, for translation.',
+  'The cause of a rejected request, for translation.',
   () => ({
     type: oneOf([
       'absent',
+      'acknowledgementEnded',
       'covered',
       'ended',
       'firedAgain',
+      'forbidden',
       'leaves',
       'noDuty',
+      'noIncident',
       'noShift',
       'notFiring',
       'notMember',
       'onCall',
       'pastEnd',
+      'recipientsChanged',
       'samePerson',
       'silenceComment',
       'silenceExpired',
@@ -57,6 +61,7 @@ const errorReasonSchema = model(
       'tooLong',
       'tooMany',
       'unavailable',
+      'workingHours',
     ]),
     name: optional(string(), 'The person concerned.'),
     other: optional(string(), 'Their replacement.'),

@@ -52,7 +52,9 @@ export class AccessGuard implements CanActivate {
       // The clients of API v2 decode errors as JSON strings.
       return url.includes(`${V2_PREFIX}/`)
         ? ApiError.plain(status, message)
-        : ApiError.withCode(status, message);
+        : ApiError.withCode(status, message).withReason(
+            status === 403 ? { type: 'forbidden' } : undefined,
+          );
     };
     request.caller = new Caller({
       request: request.raw,

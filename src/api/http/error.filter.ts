@@ -1,13 +1,15 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { CodedError, messageOf, stackOf, unhandled } from '../../base/errors.ts';
+import { CodedError, messageOf, RejectedChange, stackOf, unhandled } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
+import { INVALID_OVERRIDE } from '../../on-call/schedules/override-edits.ts';
 import { ApiError } from './api-error.ts';
 
 /** The status for each `CodedError` code that features throw to the client. Any other code is unexpected. */
 const STATUS_BY_CODE: Readonly<Record<string, number>> = {
   invalid: 400,
+  [INVALID_OVERRIDE]: 400,
   [LIMIT_EXCEEDED]: 400,
   not_found: 404,
   conflict: 409,
@@ -40,7 +42,8 @@ export class ErrorFilter implements ExceptionFilter {
     const coded = error instanceof CodedError ? STATUS_BY_CODE[error.code] : undefined;
     if (coded !== undefined) {
       if (stackOf(error) !== undefined) this.#log(error);
-      return ApiError.withCode(coded, messageOf(error));
+      const reason = error instanceof RejectedChange ? error.reason : undefined;
+      return ApiError.withCode(coded, messageOf(error)).withReason(reason);
     }
     const status = frameworkStatus(error);
     if (status < 500) return ApiError.withCode(status, messageOf(error));

@@ -5,7 +5,7 @@ import { fingerprintFilter } from '../../alerts/fingerprint-filter.ts';
 import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
-import { CodedError } from '../../base/errors.ts';
+import { CodedError, RejectedChange } from '../../base/errors.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
 import {
   Acknowledgements,
@@ -77,7 +77,7 @@ export class AcknowledgementsService {
         'unavailable',
         'this server is waiting for the data directory, and may lack these alerts; try again later',
       );
-    throw new CodedError('conflict', 'none of these alerts is firing');
+    throw new RejectedChange('conflict', 'none of these alerts is firing', { type: 'notFiring' });
   }
 
   /** @throws CodedError `not_found`, `LIMIT_EXCEEDED` */
@@ -85,7 +85,7 @@ export class AcknowledgementsService {
     const result = this.coveredAlerts().has(id)
       ? await this.acknowledgements.update(id, request, this.clock.now())
       : undefined;
-    if (result === undefined) throw new CodedError('not_found', 'active acknowledgement not found');
+    if (result === undefined) throw notFound();
     return result;
   }
 
@@ -95,7 +95,7 @@ export class AcknowledgementsService {
     const ended = await (alert === undefined
       ? this.acknowledgements.withdraw(id, nowMs)
       : this.acknowledgements.withdrawAlert(id, alert, nowMs));
-    if (ended === undefined) throw new CodedError('not_found', 'active acknowledgement not found');
+    if (ended === undefined) throw notFound();
     return ended;
   }
 
@@ -144,4 +144,10 @@ export class AcknowledgementsService {
 /** Undo reverts only the user's own acknowledgement through a link. After a takeover, extension or note, it would revert more. */
 export function canUndoByLink({ via, by, updates }: Acknowledgement, name: string): boolean {
   return via === 'link' && by === name && updates === undefined;
+}
+
+function notFound(): CodedError {
+  return new RejectedChange('not_found', 'active acknowledgement not found', {
+    type: 'acknowledgementEnded',
+  });
 }

@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
-import { CodedError } from '../../base/errors.ts';
+import { type CodedError, RejectedChange } from '../../base/errors.ts';
 import { heapShareBytes, textBytes } from '../../base/memory/heap-shares.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import type { ErrorReason } from '../../contract/common.ts';
@@ -204,16 +204,7 @@ function bytesOf(overrides: readonly Override[]): number {
   return overrides.reduce((sum, { comment }) => sum + OVERRIDE_BYTES + textBytes(comment), 0);
 }
 
-export class InvalidOverrideError extends CodedError {
-  readonly reason: ErrorReason | undefined;
-
-  constructor(message: string, reason: ErrorReason | undefined) {
-    super(INVALID_OVERRIDE, message);
-    this.reason = reason;
-  }
-}
-
 /** Needs a `reason` if a form of the web UI can cause the error. */
 export function invalid(message: string, reason?: ErrorReason): CodedError {
-  return new InvalidOverrideError(message, reason);
+  return new RejectedChange(INVALID_OVERRIDE, message, reason);
 }

@@ -71,7 +71,7 @@ function PageDialog({ schedule }: { readonly schedule: string }): ReactElement {
         label={t('pageTeam.message')}
         value={message}
         placeholder={t('pageTeam.placeholder')}
-        missing={t('draft.noComment')}
+        missing={t('pageTeam.noMessage')}
         hasInitialFocus
         disabled={isLocked}
         onChange={setMessage}

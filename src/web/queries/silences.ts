@@ -19,7 +19,7 @@ import type {
   SilenceState,
   SilenceView,
 } from '../../contract/silences.ts';
-import { getJson, postJson, type Query } from '../base/http.ts';
+import { ApiError, getJson, postJson, type Query } from '../base/http.ts';
 import type { AlertSelection } from './alerts.ts';
 import { EXT } from './client.ts';
 
@@ -135,11 +135,11 @@ export function useExpirePreview(ids: readonly string[]): UseQueryResult<ExpireP
   });
 }
 
-/** @throws Error that names the silences that could not be expired */
+/** @throws ApiError that names the silences that could not be expired */
 export async function expireSilences(ids: readonly string[]): Promise<void> {
   const { silences } = await postJson<ExpireResponse>(`${EXT}/silences/expire`, { ids });
   const errors = silences
     .filter(({ outcome }) => outcome !== 'expired')
     .map(({ id, outcome, message = outcome }) => `${id}: ${message}`);
-  if (errors.length > 0) throw new Error(errors.join('; '));
+  if (errors.length > 0) throw new ApiError(400, errors.join('; '));
 }

@@ -59,7 +59,8 @@ export function Failure({
 }): ReactElement {
   const t = useT();
   const isRetrying = useIsFetching({ predicate: ({ state }) => state.error === error }) > 0;
-  const unreachable = error instanceof ApiError && error.status === 0;
+  const textOf = useErrorText();
+  const { status, reason } = error instanceof ApiError ? error : {};
   return (
     <div className="state" role="alert">
       <span className="state-icon state-icon-bad">
@@ -69,8 +70,8 @@ export function Failure({
           <Icon name="alert" size={26} />
         )}
       </span>
-      <strong>{t(unreachable ? 'failure.unreachable' : 'failure.title')}</strong>
-      <span className="soft state-text">{error.message}</span>
+      <strong>{t(status === 0 ? 'failure.unreachable' : 'failure.title')}</strong>
+      <span className="soft state-text">{reason ? textOf(error) : error.message}</span>
       {onRetry !== undefined && (
         <Button variant="default" size="xs" onClick={onRetry}>
           {t('retry')}

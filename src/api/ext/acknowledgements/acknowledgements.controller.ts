@@ -203,7 +203,9 @@ export class AcknowledgementsController {
     const covered = this.service.coveredAlerts().get(id) ?? [];
     const alert = covered.find(({ labels }) => labels.fingerprint === fingerprint);
     if (alert === undefined)
-      throw ApiError.withCode(404, 'active acknowledgement of this alert not found');
+      throw ApiError.withCode(404, 'active acknowledgement of this alert not found').withReason({
+        type: 'acknowledgementEnded',
+      });
     this.#checkResponder([alert], caller);
     const ended = await this.service.withdraw(id, covered.length > 1 ? alert : undefined);
     const split = ended.id === id ? {} : { splitId: ended.id };

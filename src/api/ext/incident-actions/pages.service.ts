@@ -9,7 +9,7 @@ import {
 } from '../../../alerts/sources/manual-page.ts';
 import { SourceIntake } from '../../../alerts/sources/source-intake.ts';
 import { Clock } from '../../../base/clock.ts';
-import { CodedError, messageOf } from '../../../base/errors.ts';
+import { CodedError, messageOf, RejectedChange } from '../../../base/errors.ts';
 import type { PagePreview, PageResponse } from '../../../contract/incident-actions.ts';
 import { MutedRoutes, mutesOf } from '../../../explain/alert-states.ts';
 import { LabelInterner } from '../../../labels/interner.ts';
@@ -59,7 +59,8 @@ export class PagesService {
     }
     const preview = this.#previewOf(labels);
     const obstacle = obstacleOf(preview, previewId);
-    if (obstacle !== undefined) throw new CodedError('conflict', `not paged: ${obstacle}`);
+    if (obstacle !== undefined)
+      throw new RejectedChange('conflict', `not paged: ${obstacle}`, { type: 'recipientsChanged' });
     const { recipients } = preview;
     try {
       await this.#save(page, labels);

@@ -85,7 +85,10 @@ export class ReviewController {
   review(@Query({ schema: reviewQuery }) query: ReviewParams): Promise<ReviewResponse> {
     const workingHours = parseWorkingHours(query.workingHours);
     if (workingHours === undefined)
-      throw invalid('workingHours', `expected days and times such as "${DEFAULT_WORKING_HOURS}"`);
+      throw invalid(
+        'workingHours',
+        `expected days and times such as "${DEFAULT_WORKING_HOURS}"`,
+      ).withReason({ type: 'workingHours' });
     const matchers = parseFilter(query.filter, this.parser);
     const { receiver = null, recipients } = recipientQuery(query, this.groups.current.recipients);
     return this.reviews.review({

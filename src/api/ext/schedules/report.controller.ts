@@ -73,7 +73,10 @@ export class ReportController {
   }: Omit<ReportParams, 'format'>): Promise<OnCallReport> {
     const workingHours = parseWorkingHours(query.workingHours);
     if (workingHours === undefined)
-      throw invalid('workingHours', `expected days and times such as "${DEFAULT_WORKING_HOURS}"`);
+      throw invalid(
+        'workingHours',
+        `expected days and times such as "${DEFAULT_WORKING_HOURS}"`,
+      ).withReason({ type: 'workingHours' });
     if (!this.recorder.hasSharedState)
       throw ApiError.withCode(503, 'the shift record has not been loaded yet; try again');
     const endsAtMs = Math.min(to, await this.recorder.update());

@@ -14,11 +14,7 @@ import type {
 } from '../../../contract/schedules.ts';
 import { ActiveRoster } from '../../../generation/active-roster.ts';
 import { type ChangePlan, ChangePlanner } from '../../../on-call/schedules/change-planner.ts';
-import {
-  InvalidOverrideError,
-  type OverrideDraft,
-  type OverrideEdit,
-} from '../../../on-call/schedules/override-edits.ts';
+import type { OverrideDraft, OverrideEdit } from '../../../on-call/schedules/override-edits.ts';
 import type { Override } from '../../../on-call/schedules/override-kind.ts';
 import { Overrides, type OverrideSnapshot } from '../../../on-call/schedules/overrides.ts';
 import { swapIds } from '../../../on-call/schedules/swaps.ts';
@@ -137,8 +133,8 @@ export class ScheduleChangesService {
       for (const { after } of plan.edits) this.#authorize(after.schedule, options);
       return plan;
     };
-    if (options.isPreview === true) return planOf(this.overrides.snapshot()).catch(throwApiError);
-    const plan = await this.overrides.apply(planOf).catch(throwApiError);
+    if (options.isPreview === true) return planOf(this.overrides.snapshot());
+    const plan = await this.overrides.apply(planOf);
     for (const edit of plan.edits) await this.#audit(edit, options.caller, createdBy ?? '');
     return plan;
   }
@@ -198,12 +194,6 @@ function parseTime(field: string, text: string): number {
     field,
     'expected an existing date in RFC 3339 with an offset, such as 2027-03-31T09:00:00Z',
   );
-}
-
-function throwApiError(error: unknown): never {
-  if (error instanceof InvalidOverrideError)
-    throw ApiError.withCode(400, error.message).withReason(error.reason);
-  throw error;
 }
 
 function auditedState(override: Override): AuditedState {

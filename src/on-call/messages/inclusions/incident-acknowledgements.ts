@@ -4,7 +4,7 @@ import { type Alert, alertName, firingSinceOf, isResolvedAt } from '../../../ale
 import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
 import { AlertSharing } from '../../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../../base/clock.ts';
-import { CodedError } from '../../../base/errors.ts';
+import { RejectedChange } from '../../../base/errors.ts';
 import { Scheduler } from '../../../base/scheduler.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { RouteReader } from '../../../generation/route-reader.ts';
@@ -81,9 +81,10 @@ export class IncidentAcknowledgements {
       const planned = this.plan(alerts, scope);
       checkInclusions(planned);
       if (planned.length > 0) return planned;
-      throw new CodedError(
+      throw new RejectedChange(
         'conflict',
         'cannot include new alerts: none of these alerts is in a group that escalates; acknowledge without that option, or use a silence',
+        { type: 'noIncident' },
       );
     };
   }

@@ -37,6 +37,9 @@ export const acknowledgements = {
   'acknowledge.notWithdrawn': 'Not withdrawn, because {who} has taken it over: {name}',
   'acknowledge.withdrawnAt': 'withdrawn at',
 
+  'rejected.acknowledgementEnded': 'This acknowledgement has already ended.',
+  'rejected.noIncident':
+    'Not saved: these alerts no longer escalate, so new ones cannot be included.',
   'rejected.firedAgain': 'Not saved: the alert has fired again. Reload the page and review it.',
   'rejected.notFiring': 'Not saved: the alert is no longer firing.',
 

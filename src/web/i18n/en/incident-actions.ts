@@ -42,8 +42,11 @@ export const incidentActions = {
   'pageTeam.text': 'Creates an alert that fires until you or the team resolve it.',
   'pageTeam.message': 'Message',
   'pageTeam.placeholder': 'What is wrong, and what do you need?',
+  'pageTeam.noMessage': 'Enter a message',
   'pageTeam.confirm': 'Send page',
   'pageTeam.done': 'Paging {who}',
+  'rejected.recipientsChanged':
+    'Not paged: the recipients have changed. Review them and try again.',
   'pageTeam.rejected.unrouted': 'Cannot page this team: its route has no recipient now.',
   'pageTeam.rejected.silence': 'Cannot page this team: a silence would mute the page.',
   'pageTeam.rejected.inhibition': 'Cannot page this team: another alert would inhibit the page.',

@@ -5,6 +5,8 @@ export const review = {
   'review.days': '{n} days',
   'review.countBy': 'Count by',
   'review.workingHours': 'Working hours',
+  'rejected.workingHours':
+    'Invalid working hours. Enter days and times such as mon-fri 09:00-18:00.',
   'review.firings': 'Firings',
   'review.notifications': 'Notifications',
   'review.escalations': 'Escalations',

@@ -74,6 +74,8 @@ export const shell = {
   'failure.title': 'Request failed',
   'failure.unreachable': 'Can’t reach the server',
 
+  'form.rejected': 'The server rejected the request: {message}',
+  'form.failed': 'The server could not complete the request: {message}',
   'form.noResponse':
     'No response from the server, so the result is unknown. You can safely try again.',
   'edit.changed': 'Someone changed this while the form was open.',

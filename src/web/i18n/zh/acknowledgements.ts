@@ -34,6 +34,8 @@ export const acknowledgements = {
   'acknowledge.notWithdrawn': '未撤回，因为 {who} 已接手：{name}',
   'acknowledge.withdrawnAt': '撤回于',
 
+  'rejected.acknowledgementEnded': '此确认已经结束。',
+  'rejected.noIncident': '未保存：这些告警已不再升级，无法包含新告警。',
   'rejected.firedAgain': '未保存：告警已再次触发，请刷新页面后核对。',
   'rejected.notFiring': '未保存：告警已不再触发。',
 

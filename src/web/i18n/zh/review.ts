@@ -5,6 +5,7 @@ export const review = {
   'review.days': '{n} 天',
   'review.countBy': '统计标签',
   'review.workingHours': '工作时间',
+  'rejected.workingHours': '工作时间格式无效。请输入星期和时间，例如 mon-fri 09:00-18:00。',
   'review.firings': '触发',
   'review.notifications': '通知',
   'review.escalations': '升级',

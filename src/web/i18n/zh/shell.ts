@@ -74,6 +74,8 @@ export const shell = {
   'failure.title': '请求失败',
   'failure.unreachable': '服务器没有响应',
 
+  'form.rejected': '服务器拒绝了请求：{message}',
+  'form.failed': '服务器未能完成请求：{message}',
   'form.noResponse': '服务器没有响应，结果未知。可以放心重试。',
   'edit.changed': '表单打开期间，此项已被他人修改。',
   'edit.continue': '仍要继续',
@@ -134,9 +136,9 @@ export const shell = {
   'settings.auto': '跟随系统',
   'settings.theme': '主题',
   'settings.language': '语言',
-  'settings.zone': '时间',
+  'settings.zone': '时区',
   'settings.week': '每周第一天',
-  'settings.refresh': '检查更新',
+  'settings.refresh': '自动刷新',
   'settings.creator': '静默和确认中显示的姓名',
 
   'refresh.5': '每 5 秒',

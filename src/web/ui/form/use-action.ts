@@ -31,8 +31,10 @@ export function useErrorText(noResponse: TextKey = 'form.noResponse'): (error: E
   const [t, language, { zone }] = [useT(), useLanguage(), usePreferences()];
   return (error) => {
     if (!(error instanceof ApiError)) return error.message;
-    if (error.reason === undefined) return error.status === 0 ? t(noResponse) : error.message;
-    const { type, name = '', other = '', at, n = 0 } = error.reason;
+    const { status, message, reason } = error;
+    if (status === 0 || status === 401) return t(status === 0 ? noResponse : 'access.needsSignIn');
+    if (reason === undefined) return t(status < 500 ? 'form.rejected' : 'form.failed', { message });
+    const { type, name = '', other = '', at, n = 0 } = reason;
     const time = at === undefined ? '' : formatDayAndTime(at, language, zone);
     return visibleText(t(`rejected.${type}`, { name, other, time, n }));
   };
