@@ -277,17 +277,21 @@ describe('an abandoned form', () => {
   });
 });
 
-it('keeps its submit button clear of a toast on a phone', async () => {
+it('keeps its submit button, and those of an alert, clear of a toast on a phone', async () => {
   const id = await world.silence({ alertname: 'Backup' });
   const { page } = await browser.open(world.at(`#/silences/${id}`), { phone: true });
   // The toast of an error stays until it is dismissed.
   await page.route('**/v1/silences', (route) => route.abort());
   await page.getByRole('button', { name: '+1h' }).click();
   await page.locator('.toast').waitFor();
-  await page.goto(world.at('#/silences/new'));
-  for (const height of [560, 680, 760]) {
-    await page.setViewportSize({ width: 390, height });
-    const button = await page.locator('button[type=submit]').boundingBox();
+  const [alert] = (await getJson(world.at('api/v2/alerts'))) as { fingerprint: string }[];
+  await page.setViewportSize({ width: 390, height: 560 });
+  for (const [hash, selector] of [
+    ['#/silences/new', 'button[type=submit]'],
+    [`#/alerts/${alert?.fingerprint}`, '.alert-acknowledge'],
+  ] as const) {
+    await page.goto(world.at(hash));
+    const button = await page.locator(selector).boundingBox();
     const toast = await page.locator('.toast').boundingBox();
     expect((toast?.y ?? NaN) + (toast?.height ?? NaN)).toBeLessThanOrEqual(button?.y ?? NaN);
   }

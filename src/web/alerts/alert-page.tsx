@@ -12,6 +12,7 @@ import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { EscalateButton } from '../incident-actions/escalate-button.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
 import { TimelineView } from '../timeline/timeline-view.tsx';
+import { raiseToasts } from '../shell/toasts.tsx';
 import { CopyLink } from '../ui/copy-link.tsx';
 import { EndBadge } from '../ui/expiry.tsx';
 import { ExternalLinks } from '../ui/external-links.tsx';
@@ -45,7 +46,7 @@ export function AlertPage({ route }: { readonly route: HashRoute }): ReactElemen
   const fingerprint = route.segments[1] ?? '';
   const alert = useAlert(fingerprint, true);
   return (
-    <div className="page alert-page">
+    <div ref={raiseToasts} className="page alert-page">
       <BackLink to="alerts" />
       {alert.data === null ? (
         <ForgottenAlert fingerprint={fingerprint} />

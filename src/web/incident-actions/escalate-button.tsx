@@ -48,13 +48,11 @@ export function EscalateButton({ alerts, group }: EscalateProps): ReactElement {
   // A preview of the first page says nothing about the other alerts.
   const partial = group && alerts.length < group.counts.total ? group : undefined;
   const alertsOf = useGroupAlerts();
-  const open = async (action: Action): Promise<void> => {
+  const open = useAction(async (action: Action) => {
     const all = group ? await alertsOf(group) : targets;
     if (all.length === 0) throw new Error(denial({ alerts }) ?? t('escalate.none'));
     showDialog(<EscalateDialog action={action} alerts={all} group={group} />);
-  };
-  const openEscalate = useAction(() => open('escalate'));
-  const openReassign = useAction(() => open('reassign'));
+  });
   const button = {
     on: partial ? { group: partial } : { alerts: targets },
     className: 'button button-small',
@@ -62,13 +60,13 @@ export function EscalateButton({ alerts, group }: EscalateProps): ReactElement {
   return (
     <>
       {(partial ? partial.canEscalate : data?.recipients[0]) && (
-        <ActionButton {...button} onClick={openEscalate}>
+        <ActionButton {...button} onClick={() => open('escalate')}>
           <Icon name="send" size={14} />
           {t('escalate.button')}
         </ActionButton>
       )}
       {(partial ?? data)?.canReassign && (
-        <ActionButton {...button} onClick={openReassign}>
+        <ActionButton {...button} onClick={() => open('reassign')}>
           {t('reassign.button')}
         </ActionButton>
       )}
@@ -76,22 +74,15 @@ export function EscalateButton({ alerts, group }: EscalateProps): ReactElement {
   );
 }
 
-function EscalateDialog({
-  action,
-  alerts,
-  group,
-}: EscalateProps & { readonly action: Action }): ReactElement {
+function EscalateDialog(props: EscalateProps & { readonly action: Action }): ReactElement {
+  const { action, alerts, group } = props;
   const t = useT();
   const [to, setTo] = useState(action === 'reassign' ? '' : undefined);
   const [note, setNote] = useState('');
   // The next step depends on the requester.
   const by = useAuthor();
-  const {
-    data: preview,
-    error,
-    isFetching,
-    refetch,
-  } = useConfirmedEscalation(fingerprintsOf(alerts), by, to);
+  const query = useConfirmedEscalation(fingerprintsOf(alerts), by, to);
+  const { data: preview, error, isFetching, refetch } = query;
   const who = namesOf(preview?.recipients ?? []);
   const name = visibleText(
     (group ? titleOf(group) : alerts[0]?.labels['alertname']) || t('alerts.noName'),

@@ -34,6 +34,12 @@ export function showToast(
   if (kind === 'good') window.setTimeout(() => remove(toast), toast.onUndo ? UNDO_MS : SHOWN_MS);
 }
 
+/** The `ref` of an element whose buttons stick to the bottom of the screen, where toasts would cover them. */
+export function raiseToasts(): () => void {
+  document.body.classList.add('has-action-bar');
+  return () => document.body.classList.remove('has-action-bar');
+}
+
 function remove(toast: Toast): void {
   toasts.set(toasts.current().filter((each) => each !== toast));
 }

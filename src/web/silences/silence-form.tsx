@@ -10,6 +10,7 @@ import { useNow } from '../base/now.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { raiseToasts } from '../shell/toasts.tsx';
 import { Form, useTried } from '../ui/form/form.tsx';
 import { type Editor, EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { Time } from '../ui/time.tsx';
@@ -64,7 +65,7 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
     to();
   };
   return (
-    <div className="page silence-form">
+    <div ref={raiseToasts} className="page silence-form">
       <Form
         submitLabel={isNew ? createLabel : t('silences.save')}
         onSubmit={useSave(editor)}

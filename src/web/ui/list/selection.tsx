@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import { useT } from '../../i18n/i18n.tsx';
 import { useShortcuts } from '../../shell/shortcuts.ts';
+import { raiseToasts } from '../../shell/toasts.tsx';
 import { useAction } from '../form/use-action.ts';
 import { rowControl } from './virtual-list.tsx';
 
@@ -88,12 +89,6 @@ interface SelectionBarProps<Row> {
   readonly loadAll: () => Promise<readonly Row[]>;
   /** The bulk actions. */
   readonly children: ReactNode;
-}
-
-/** Moves the toasts above the selection bar while it is mounted. */
-function raiseToasts(): () => void {
-  document.body.classList.add('has-selection-bar');
-  return () => document.body.classList.remove('has-selection-bar');
 }
 
 /** Hidden while nothing is selected. */
