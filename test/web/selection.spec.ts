@@ -126,7 +126,9 @@ it('names the groups that failed, and retries only those', async () => {
   await dialog.locator('button[type=submit]').click();
   await dialog.getByText('1 group had an error.').waitFor();
   expect(await dialog.getByRole('listitem').allInnerTexts()).toEqual([
-    expect.stringMatching(/^A\s+1 alert\s+upstream overloaded$/),
+    expect.stringMatching(
+      /^A\s+1 alert\s+The server could not complete the request: upstream overloaded$/,
+    ),
   ]);
   expect(await acknowledged(job)).toEqual(['B/a', 'C/a']);
   await confirm(dialog);
