@@ -5,6 +5,8 @@ import type { FeedLinks } from '../../api/ext/schedules/feed-links.ts';
 import { PastDuties } from '../../api/ext/schedules/past-duties.ts';
 import { ScheduleChangesService } from '../../api/ext/schedules/schedule-changes.service.ts';
 import { SchedulesService } from '../../api/ext/schedules/schedules.service.ts';
+import { ErrorFilter } from '../../api/http/error.filter.ts';
+import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { Engine } from '../../app/testing/engine.ts';
 import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
@@ -95,6 +97,9 @@ async function page(engine: Engine): Promise<Record<string, string | undefined>>
   );
 }
 
+const statusOf = (error: Error): number =>
+  new ErrorFilter(new MemoryLogger()).toApiError(error).status;
+
 describe('random covers, swaps, absences and cancellations', () => {
   type Change = (isPreview: boolean) => Promise<OverridePreview>;
 
@@ -148,7 +153,7 @@ describe('random covers, swaps, absences and cancellations', () => {
         engine.settle(change(isPreview).catch((error: unknown) => error as Error));
       const [preview, result] = [await attempt(true), await attempt(false)];
       expect(result).toEqual(preview);
-      if (result instanceof Error) expect(result).toMatchObject({ status: expect.any(Number) });
+      if (result instanceof Error) expect(statusOf(result)).toBeLessThan(500);
       else accepted.add(type);
       const changes = result instanceof Error ? [] : result.changes;
       confirmed.push(...changes);
