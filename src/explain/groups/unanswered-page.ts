@@ -92,22 +92,13 @@ function* waitingAlerts(
   return waiting;
 }
 
-/**
- * Includes the members of earlier shifts, who have separate log entries, and the pages under a previous group key. A group
- * does not inherit those if a reload has restored its key.
- */
+/** Includes the members of earlier shifts, who have separate log entries. */
 function* pagedRecipients(
   members: ReadonlyMap<AggregationGroup, readonly Alert[]>,
   { groups, acknowledgements, nowMs }: PageSource,
 ): Steps<readonly Recipient[]> {
   const paged = new Map<string, Recipient>();
-  const logs: [Pick<AggregationGroup, 'route' | 'key'>, readonly Alert[]][] = [...members];
-  for (const [group, alerts] of members)
-    for (const former of groups.escalation
-      ? yield* groups.escalation.formerGroups(group, alerts)
-      : [])
-      logs.push([former, alerts]);
-  const sorted = logs.sort(([a], [b]) => a.route.index - b.route.index);
+  const sorted = [...members].sort(([a], [b]) => a.route.index - b.route.index);
   for (const [{ route, key }, alerts] of sorted) {
     const { receiver } = route.options;
     for (const entry of groups.evidence(route, key).toSorted((a, b) => a.atMs - b.atMs)) {

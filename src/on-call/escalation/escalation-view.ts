@@ -38,8 +38,6 @@ export class EscalationView {
   readonly #incidents: Incidents;
   readonly #groups: GroupOperations;
   readonly #deps: EscalationDeps;
-  /** By fingerprint, the group keys of the records without a live incident. Built once, because only a reload changes keys. */
-  #formerKeys: ReadonlyMap<string, readonly string[]> | undefined;
 
   constructor(incidents: Incidents, groups: GroupOperations, deps: EscalationDeps) {
     this.#groups = groups;
@@ -240,32 +238,6 @@ export class EscalationView {
     const incident = this.#incidents.existing(group);
     const timers = incident?.facts.get(incident.chain[0].id)?.timers;
     return timers?.get(UNANSWERED_TIMER)?.sinceMs ?? Infinity;
-  }
-
-  /** The steps of the group's chain, under the key of each group that held one of the alerts before a route edit. */
-  *formerGroups(
-    group: AggregationGroup,
-    alerts: readonly Alert[],
-  ): Steps<readonly Pick<AggregationGroup, 'route' | 'key'>[]> {
-    const chain = this.#deps.chains.find(group.route)?.chain ?? [];
-    const formerKeys = (this.#formerKeys ??= yield* this.#indexFormerKeys());
-    if (formerKeys.size === 0 || chain[0]?.route !== group.route) return [];
-    const keys = new Set(alerts.flatMap(({ labels }) => formerKeys.get(labels.fingerprint) ?? []));
-    keys.delete(group.key);
-    return [...keys].flatMap((key) => chain.map(({ route }) => ({ route, key })));
-  }
-
-  *#indexFormerKeys(): Steps<ReadonlyMap<string, readonly string[]>> {
-    const live = new Set(Array.from(this.#incidents.all(), ({ key }) => key));
-    const keys = new Map<string, readonly string[]>();
-    yield* forEachInSteps([...this.#deps.records.values()], ({ key, groupKey, incident }) => {
-      for (const { arrivals } of live.has(key) ? [] : incident.values())
-        for (const fingerprint of arrivals.keys()) {
-          const known = keys.get(fingerprint) ?? [];
-          if (!known.includes(groupKey)) keys.set(fingerprint, [...known, groupKey]);
-        }
-    });
-    return keys;
   }
 
   #lastGiven(group: AggregationGroup): AlertRecord | undefined {
