@@ -23,8 +23,12 @@ export function note<T, Subject extends LogRecord>(
   decode: (values: readonly Value[], entry: Subject) => T | undefined,
   write: Note<T, Subject>['write'],
 ): Note<T, Subject> {
-  const valuesOf = ({ receiverData }: Subject): Value[] => keys.map((key) => receiverData.get(key));
-  return { keys, read: (entry) => decode(valuesOf(entry), entry), write };
+  const read = (entry: Subject): T | undefined => {
+    if (entry.receiverData.size === 0) return undefined;
+    const values = keys.map((key) => entry.receiverData.get(key));
+    return decode(values, entry);
+  };
+  return { keys, read, write };
 }
 
 export function text(key: string): Note<string, LogRecord> {
