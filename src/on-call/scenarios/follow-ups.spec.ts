@@ -227,7 +227,7 @@ const CASES: Readonly<Record<string, Case>> = {
       '02:00:30 chat A B',
       '02:15:30 phone A',
       '02:50:30 phone A',
-      '03:00:30 lead A B',
+      '03:00:00 lead A B',
       '03:25:30 phone A',
     ],
   },
