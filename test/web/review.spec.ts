@@ -82,7 +82,7 @@ describe('the review page', () => {
     await expectRows(hand, ['db, db-1', 'db, db-2']);
     await page.getByLabel('Working hours').fill('9 to 5');
     await page.keyboard.press('Enter');
-    await page.getByText('expected days and times such as').waitFor();
+    await page.getByText('Invalid working hours. Enter days and times').waitFor();
     await page.close();
   });
 
