@@ -84,6 +84,9 @@ function isBeforeGroupInterval(
     firing.includes(id) && possibly.some(([fromMs]) => containing([peerWait], fromMs));
   if (isStep && members.some(hasJoined)) return false;
   const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
+  // A new alert first releases a held resolution, and then has its own `group_wait`.
+  const release: Interval = [flushMs - contract.peerWaitMs, previous.atMs];
+  if (members.some(({ held }) => overlapsAny(release, held))) return false;
   if (mayReplaceResolution(evidence, members, previous, flushMs)) return false;
   // The first step also restarts for the alerts that later steps do not match.
   const hasEscalation = plan.settings.escalation !== undefined && !isAudit(integration);

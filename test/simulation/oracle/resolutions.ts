@@ -1,5 +1,10 @@
 // Lost and late resolved notifications.
-import { integrationsOf, resolvesWhenMuted, sendsResolved } from '../configuration.ts';
+import {
+  escalationIntegrations,
+  integrationsOf,
+  resolvesWhenMuted,
+  sendsResolved,
+} from '../configuration.ts';
 import { MAX_COMMIT_MS } from '../engine/disk.ts';
 import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
@@ -40,6 +45,7 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
         ...alert.interrupted,
         ...unnoticed(evidence, alert.id, falselyFiring),
         ...followerWaits(evidence, alert, falselyFiring),
+        ...startOvers(evidence, alert, integration),
       ]),
     )
     .filter((period) => !wasRegrouped(evidence, alert, integration, deliveries, period))
@@ -64,6 +70,26 @@ function followerWaits(
     .filter(({ atMs }) => contract.isHealthy([atMs, atMs]))
     .filter((each) => !overlapsAny([conditions.earliestFlushMs(each), each.atMs], firing.possibly))
     .map(({ atMs }) => [atMs, atMs + contract.peerWaitMs]);
+}
+
+/**
+ * When a later step shows another alert as firing that has fired again, and has yet to reach it. A resolution would close the
+ * incident although that alert fires, and must not list it before its turn.
+ */
+function startOvers(evidence: Evidence, alert: AlertHistory, integration: string): Interval[] {
+  if (!escalationIntegrations(evidence.plan).includes(integration)) return [];
+  return groupMembers(evidence, alert)
+    .filter((each) => each !== alert)
+    .flatMap(({ id, firing, refiringsMs }) => {
+      const deliveries = deliveriesOf(evidence, integration, id);
+      return refiringsMs.flatMap((firedMs): Interval[] => {
+        const last = deliveries.findLast(({ atMs }) => atMs < firedMs);
+        if (last?.firing.includes(id) !== true) return [];
+        const [, endMs = firedMs] = containing(firing.possibly, firedMs) ?? [];
+        const { atMs: nextMs = Infinity } = deliveries.find(({ atMs }) => atMs > firedMs) ?? {};
+        return [[firedMs, Math.min(endMs, nextMs)]];
+      });
+    });
 }
 
 /** A partition delays a resolution only until its sender has reached every replica. */
