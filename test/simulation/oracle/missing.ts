@@ -25,6 +25,7 @@ import { flushWaitMs, missedDeadlineMs, overdue, unnoticed } from './deadlines.t
 import {
   deliveriesOf,
   type Evidence,
+  groupMembers,
   notifiedPeriods,
   reportsOthers,
   shownFiring,
@@ -236,13 +237,26 @@ function missingStepRepeats(
     // A call waits for the phone, and a fault or a reload moves the flushes.
     const since: Interval = [lastMs, dueMs + contract.boundMs];
     const isSteady =
-      !isPhone(plan, integration) && contract.isHealthy(since) && !conditions.hasRouteEdit(since);
+      !isPhone(plan, integration) &&
+      contract.isHealthy(since) &&
+      !conditions.hasRouteEdit(since) &&
+      !mayAwaitResolution(evidence, alert, [conditions.earliestFlushMs(delivery), since[1]]);
     const overdueMs = Math.min(openMs, deliveries[i + 1]?.atMs ?? Infinity);
     const waitMs = isSteady ? stepRepeatMs / 4 : contract.flushMs;
     const atMs = missedDeadlineMs(evidence, integration, [dueMs, overdueMs], waitMs);
     const message = `${integration} got no repeat of ${alert.id}, due since ${clockTime(dueMs)}`;
     return atMs === undefined ? [] : [{ kind: 'missing repeat', atMs, id: alert.id, message }];
   });
+}
+
+/** From `guides/escalation.md`: a repeat waits for `group_interval` if another alert of its group has resolved. */
+function mayAwaitResolution(evidence: Evidence, alert: AlertHistory, during: Interval): boolean {
+  return groupMembers(evidence, alert).some(
+    (each) =>
+      each !== alert &&
+      overlapsAny([0, during[1]], each.firing.possibly) &&
+      !covers(each.firing.certainly, during),
+  );
 }
 
 /** When an alert is certainly firing, unmuted and unacknowledged. */
