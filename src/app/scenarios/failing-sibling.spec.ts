@@ -1,4 +1,5 @@
-// A new alert must not wait for the retries of a resolution, if anybody could be paged meanwhile.
+// The retries of a resolution delay the next page only at their own integration.
+import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
 import { HOUR_MS } from '../../base/duration.ts';
 import type { Notifier } from '../../notify/notifier.ts';
@@ -63,3 +64,94 @@ receivers: [{ name: team, ${HOOK} }, { name: backup, ${HOOK} }]`;
   await engine.until('02:18:00');
   expect(engine.notified.at(-1)).toBe('02:17:10 backup C');
 });
+
+it.each([
+  { request: 'report of missed alerts', options: '' },
+  { request: 'resolution', options: 'send_resolved: true' },
+])('pages after group_wait beside a hanging $request', async ({ options }) => {
+  const main = `
+global: { slack_api_url: 'http://chat.test/' }
+route: { receiver: team }
+receivers: [{ name: team, slack_configs: [{ ${options} }, { send_resolved: true }] }]`;
+  const cluster = new TestCluster('gossip', { main, extensions: '' });
+  const sentAtMs: number[] = [];
+  let notifiers = 0;
+  const hanging: Notifier = {
+    notify: async (_, signal) => {
+      await once(signal, 'abort');
+      return failing(true);
+    },
+  };
+  const healthy: Notifier = {
+    notify: async () => {
+      sentAtMs.push(cluster.nowMs);
+      return { kind: 'sent' };
+    },
+  };
+  const notifierOf = (): Notifier => (notifiers++ === 0 ? hanging : healthy);
+  const replica = await cluster.start('a', { notifierOf });
+  await cluster.advance(30_000);
+  const post = (alertname: string, startsAtMs: number, forMs: number): void =>
+    replica.post({ labels: { alertname }, startsAtMs, endsAtMs: cluster.nowMs + forMs });
+
+  const startsAtMs = cluster.nowMs;
+  post('A', startsAtMs, HOUR_MS);
+  await cluster.advance(60_000);
+  post('A', startsAtMs, 0);
+  await cluster.advance(600_000);
+  const firedAtMs = cluster.nowMs;
+  post('B', firedAtMs, HOUR_MS);
+  await cluster.advance(300_000);
+  expect(sentAtMs.at(-1)).toBe(firedAtMs + 30_000);
+});
+
+it.each([
+  { when: 'in its first flush', hasUndelivered: false },
+  { when: 'after an alert was undelivered', hasUndelivered: true },
+])(
+  'pages a healthy integration while another retries its resolution $when',
+  async ({ hasUndelivered }) => {
+    const main = `
+route: { receiver: team }
+receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
+    const cluster = new TestCluster('gossip', { main, extensions: '' });
+    const messages: [string[], string[]] = [[], []];
+    const [pager, hook] = messages;
+    let isDown = false;
+    let notifiers = 0;
+    const notifierOf = (): Notifier => {
+      const own = messages[notifiers++] ?? [];
+      return {
+        notify: async ({ alerts }) => {
+          if (isDown && own === pager) return failing(true);
+          const firing = alerts.filter(({ status }) => status === 'firing');
+          own.push(firing.map(({ alert }) => alert.labels.get('alertname')).join() || 'resolved');
+          return { kind: 'sent' };
+        },
+      };
+    };
+    const replica = await cluster.start('a', { notifierOf });
+    await cluster.advance(30_000);
+    const startsAtMs = cluster.nowMs;
+    const post = (alertname: string, forMs: number, sinceMs = startsAtMs): void =>
+      replica.post({ labels: { alertname }, startsAtMs: sinceMs, endsAtMs: cluster.nowMs + forMs });
+
+    post('A', HOUR_MS);
+    await cluster.advance(60_000);
+    isDown = true;
+    if (hasUndelivered) {
+      post('B', HOUR_MS);
+      await cluster.advance(300_000);
+      post('B', 0);
+    }
+    post('A', 0);
+    await cluster.advance(280_000);
+    post('C', HOUR_MS, cluster.nowMs);
+    await cluster.advance(31_000);
+    expect(hook.slice(-2)).toEqual(['resolved', 'C']);
+
+    isDown = false;
+    await cluster.advance(120_000);
+    expect(pager).toEqual(['A', 'resolved', 'C']);
+  },
+);

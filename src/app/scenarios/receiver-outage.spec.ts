@@ -125,7 +125,7 @@ describe('an alert that fires and resolves while its receiver is down', () => {
     await engine.until('02:15:40');
     engine.fire('C');
     await engine.until('02:16:20');
-    expect(await recover(engine)).toEqual(['chat A', 'chat -A -B', 'chat C']);
+    expect(await recover(engine)).toEqual(['chat A', 'chat -A -B', 'chat -A -B C']);
   });
 
   it('is not sent if it resolved within group_wait', async () => {
