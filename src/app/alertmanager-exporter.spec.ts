@@ -16,6 +16,7 @@ import { Scheduler } from '../base/scheduler.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { WatchedClock } from '../base/time/watched-clock.ts';
+import { Records } from '../cluster/records/records.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
 import { encodeAlertmanagerFiles, readAlertmanagerFiles } from '../state/alertmanager-files.ts';
@@ -23,6 +24,7 @@ import { NOTHING_STORED, type StoredState } from '../state/change.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
 import { type LogRecord, msToNs, type SilenceRecord } from '../state/records/records.ts';
 import { stateDirectory } from '../state/state-files.ts';
+import type { Opening } from '../state/state-store.ts';
 import { aNotification, aSilence } from '../state/testing/changes.ts';
 import { MemoryDisk } from '../state/testing/memory-store.ts';
 import { AlertmanagerExporter } from './alertmanager-exporter.ts';
@@ -173,16 +175,18 @@ describe('a start after an export', () => {
   async function restart(
     absenceMs: number,
     meanwhile: () => void,
+    how: Opening['how'] = 'clean',
   ): Promise<{ readonly active: readonly string[] } & Pick<StoredState, 'hasAlertmanagerRun'>> {
     saveAsAlertmanager([]);
     const app = await start();
     const silences = app.get(Silences);
     for (const id of ['kept', 'own']) silences.merge(activeSilence(id), clock.now());
+    app.get(Records).merge({ silences: [], notifications: [aNotification('own')], records: [] });
     await stop(app);
     meanwhile();
     const lives = [{ id: 1, beganMs: 0, aliveMs: clock.now() - absenceMs, isClosed: true }];
     const { numbers } = app.get(ChangeQueue);
-    const { hasAlertmanagerRun = false } = importFiles(app, 'clean', {
+    const { hasAlertmanagerRun = false } = importFiles(app, how, {
       ...NOTHING_STORED,
       lives,
       numbers,
@@ -198,6 +202,11 @@ describe('a start after an export', () => {
       active: ['kept', 'own'],
       hasAlertmanagerRun: false,
     });
+  });
+
+  it('keeps the alerts that are salvaged from a corrupt database', async () => {
+    const { hasAlertmanagerRun } = await restart(0, () => undefined, 'salvaged');
+    expect(hasAlertmanagerRun).toBe(false);
   });
 
   it('expires a silence that Alertmanager has deleted, and distrusts the stored alerts', async () => {
