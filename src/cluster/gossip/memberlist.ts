@@ -135,8 +135,13 @@ export class Memberlist {
   }
 
   /** Sends a user message on a stream and reads the response, which only Tocsin sends. */
-  async exchange(member: Member, data: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    const request = { kind: 'user', data, expectsResponse: true } as const;
+  async exchange(
+    member: Member,
+    data: Uint8Array,
+    timeoutMs: number,
+    { needsNewStream = false } = {},
+  ): Promise<Uint8Array> {
+    const request = { kind: 'user', data, expectsResponse: true, needsNewStream } as const;
     const response = await this.#deps.transport.request(member.endpoint, request, timeoutMs);
     if (response?.kind !== 'user')
       throw new CodedError('gossip-answer', 'invalid response: expected a user message');

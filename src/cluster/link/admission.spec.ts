@@ -128,9 +128,17 @@ describe('replicas of one installation', () => {
   });
 
   it('link through a configured address that no member advertises', async () => {
-    network.forwarded.set('192.0.2.1', '10.0.0.1');
+    network.forwarded.set('192.0.2.1', ['10.0.0.1']);
     const a = await start('a');
     const b = await start('b', { peers: ['192.0.2.1'] });
+    expectLinked(a, b);
+  });
+
+  it('link through a service that balances between them, although their files differ', async () => {
+    network.forwarded.set('192.0.2.1', all);
+    const a = await start('a', { peers: ['192.0.2.1'] });
+    const b = await start('b', { peers: ['192.0.2.1', '10.0.0.1'], secret: 'edited' });
+    await advance(3000);
     expectLinked(a, b);
   });
 

@@ -235,7 +235,8 @@ export class Admission {
   /** Admits the member at a configured address that it does not advertise, such as `localhost` or a service's IP. */
   async #askAddress(endpoint: Endpoint): Promise<void> {
     const anyone = { name: ANY_RECIPIENT, endpoint, meta: new Uint8Array() };
-    const receipt = await this.#send(anyone, UNKNOWN_SESSION);
+    // A service selects a replica for each connection, so a reused one would reach the same replica at every search.
+    const receipt = await this.#send(anyone, UNKNOWN_SESSION, { needsNewStream: true });
     if (!receipt.accepted) this.#admitIf((member) => idOf(member) === receipt.reason);
   }
 
@@ -248,7 +249,11 @@ export class Admission {
   }
 
   /** Sends a batch without messages, outside of the queues. */
-  async #send(to: ClusterMember, toSession: number): Promise<Receipt> {
+  async #send(
+    to: ClusterMember,
+    toSession: number,
+    { needsNewStream = false } = {},
+  ): Promise<Receipt> {
     const { self, transport, clock } = this.#options;
     const batch = encodeBatch({
       from: self.name,
@@ -259,6 +264,8 @@ export class Admission {
       priority: 'high',
       frames: this.proofFor(to),
     });
-    return decodeReceipt(await transport.exchange(to, batch, REQUEST_TIMEOUT_MS));
+    return decodeReceipt(
+      await transport.exchange(to, batch, REQUEST_TIMEOUT_MS, { needsNewStream }),
+    );
   }
 }

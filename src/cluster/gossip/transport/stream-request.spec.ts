@@ -1,4 +1,4 @@
-import { duplexPair } from 'node:stream';
+import { type Duplex, duplexPair } from 'node:stream';
 import { expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { finish } from '../../../base/time-slices.ts';
@@ -39,4 +39,23 @@ it('destroys a stream that the peer never closes, after the timeout', async () =
   await clock.advance(1_000);
   await closed;
   expect(clock.pendingCount).toBe(0);
+});
+
+it.each([
+  [false, 1],
+  [true, 2],
+])('with needsNewStream %s, dials %i times for two requests', async (needsNewStream, expected) => {
+  const requester = new StreamRequester(options, new ManualClock());
+  const message = { ...user, expectsResponse: true, needsNewStream };
+  let dials = 0;
+  const dial = (): Duplex => {
+    dials++;
+    const [ours, theirs] = duplexPair();
+    theirs.on('data', () => theirs.write(finish(encodeStream(user, options))));
+    return ours;
+  };
+  await requester.request({ to: TO, message, timeoutMs: 1_000 }, dial);
+  await requester.request({ to: TO, message, timeoutMs: 1_000 }, dial);
+  requester.close();
+  expect(dials).toBe(expected);
 });

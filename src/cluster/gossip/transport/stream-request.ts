@@ -46,7 +46,10 @@ export class StreamRequester {
     return new Promise((resolve, reject) => {
       const address = formatEndpoint(to);
       const subject = `${message.kind} to ${address}`;
-      const isReusable = message.kind === 'user' && message.expectsResponse === true;
+      const isReusable =
+        message.kind === 'user' &&
+        message.expectsResponse === true &&
+        message.needsNewStream !== true;
       let socket: Duplex | undefined;
       // Also runs after the promise has resolved: a stream without a response stays open until the peer has read it.
       const fail = (error: CodedError): void => {

@@ -82,6 +82,8 @@ export interface UserMessage {
   readonly kind: 'user';
   /** Not on the wire: the sender keeps the stream open and reads a user message in response. */
   readonly expectsResponse?: boolean;
+  /** Not on the wire: the request gets its own stream, which is closed after the response. */
+  readonly needsNewStream?: boolean;
   readonly data: Uint8Array;
 }
 

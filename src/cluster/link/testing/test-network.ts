@@ -32,8 +32,8 @@ export class TestNetwork {
   readonly batches: { from: string; to: string; data: Uint8Array }[] = [];
   /** Addresses by host name. Any other name resolves to itself. */
   readonly dns = new Map<string, readonly string[]>();
-  /** Destination NAT for gossip streams: the real host by the dialed one. */
-  readonly forwarded = new Map<string, string>();
+  /** Destination NAT for gossip streams: the real hosts by the dialed one. Each new stream goes to the next. */
+  readonly forwarded = new Map<string, readonly string[]>();
   /** Replicas that can neither reach nor be reached by other replicas and the database. */
   readonly isolated = new Set<string>();
   /** Affects the link only, so membership stays intact. */
@@ -98,8 +98,13 @@ export class TestNetwork {
     const endpoint = this.#endpoint(name);
     const transport = this.#gossip.transport(endpoint);
     const request = transport.request.bind(transport);
-    transport.request = (to, ...args) =>
-      request({ ...to, host: this.forwarded.get(to.host) ?? to.host }, ...args);
+    let newStreams = 0;
+    transport.request = (to, message, timeoutMs) => {
+      const hosts = this.forwarded.get(to.host) ?? [];
+      const isReused = message.kind === 'user' && message.needsNewStream !== true;
+      const index = isReused ? 0 : newStreams++ % hosts.length;
+      return request({ ...to, host: hosts[index] ?? to.host }, message, timeoutMs);
+    };
     return new Memberlist(
       { name, endpoint, meta, label: '' },
       {
@@ -153,13 +158,13 @@ export class TestNetwork {
 
   #withFaults(from: string, membership: Membership): Membership {
     const exchange = membership.exchange.bind(membership);
-    membership.exchange = async (member, data, timeoutMs) => {
+    membership.exchange = async (member, data, timeoutMs, options) => {
       this.batches.push({ from, to: member.name, data });
       const fault = this.fault(from, member.name, data.length);
       if (fault === 'time-out') await delay(this.clock, timeoutMs);
       if (fault === 'lose-batch' || fault === 'time-out') throw new Error('batch lost');
       if (typeof fault === 'number') await delay(this.clock, fault);
-      const receipt = await exchange(member, data, timeoutMs);
+      const receipt = await exchange(member, data, timeoutMs, options);
       if (fault === 'lose-receipt') throw new Error('receipt lost');
       return receipt;
     };
