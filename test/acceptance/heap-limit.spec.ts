@@ -75,6 +75,19 @@ it('survives a post that would not fit beside its alerts', async () => {
   expect((await postBatch(server, 0)).status).toBe(200);
 }, 120_000);
 
+it('accepts the resend of a large post while half of the heap is free', async () => {
+  await using cleanup = new AsyncDisposableStack();
+  const server = await (await starter(cleanup))(128);
+  const large = Array.from({ length: 2000 }, (_, i) => ({
+    labels: { alertname: 'Storm', instance: `${i}` },
+    annotations: { description: `${i}`.padEnd(12_000, '.') },
+  }));
+  for (let send = 0; send < 2; send++) {
+    const response = await postJson(`${server.url}/api/v2/alerts`, large, { timeoutMs: 50_000 });
+    expect(response.status).toBe(200);
+  }
+}, 120_000);
+
 it('starts with more stored silences than its whole heap, and deletes none of them', async () => {
   await using cleanup = new AsyncDisposableStack();
   const start = await starter(cleanup);
