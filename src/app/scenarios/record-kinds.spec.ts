@@ -16,6 +16,7 @@ import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { ClusterMetrics } from '../../cluster/cluster.metrics.ts';
 import { DatabaseCluster } from '../../cluster/database/database-cluster.ts';
 import { TestNetwork } from '../../cluster/link/testing/test-network.ts';
+import { ClusterKey } from '../../cluster/records/cluster-key.ts';
 import { Records } from '../../cluster/records/records.ts';
 import type { DigestRecord } from '../../on-call/acknowledgements/digest-groups.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
@@ -190,6 +191,7 @@ const SAMPLES: Readonly<Record<string, object>> = {
     changedAtMs: NOW_MS,
     expiresAtMs: END_MS,
   } satisfies Override,
+  'cluster-key': { secret: '9d0e3f6a', expiresAtMs: END_MS },
   'session-key': { id: '5f0d4c55', secret: '9d0e3f6a', expiresAtMs: END_MS },
   'session-revocation': { id: '5f0d4c55.9d0e3f6a', expiresAtMs: END_MS },
   'shift-quarter': {
@@ -415,4 +417,25 @@ describe('every record kind', () => {
     const next = await start(clock, NOTHING_STORED, await connect('b', database, clock));
     expect(recordsOf(next)).toEqual(expected);
   });
+});
+
+it('creates one cluster key once replicas are linked, and keeps it when it is renewed', async () => {
+  const network = new TestNetwork('gossip');
+  const join = (name: string): Promise<Replica> =>
+    start(network.clock, NOTHING_STORED, new ClusterConnection(network.create(name).cluster));
+  const secretOf = ({ app }: Replica): string | undefined => app.get(ClusterKey).secret;
+  const a = await join('a');
+  await network.clock.advance(30_000);
+  expect(secretOf(a)).toBeUndefined();
+
+  const b = await join('b');
+  await network.clock.advance(30_000);
+  const secret = secretOf(a);
+  expect(secret).toHaveLength(43);
+  for (let i = 0; i < 2; i++) {
+    network.clock.step(40 * DAY_MS);
+    await network.clock.advance(120_000);
+  }
+  const restarted = await start(network.clock, b.disk.stored);
+  expect([a, b, restarted].map(secretOf)).toEqual([secret, secret, secret]);
 });

@@ -26,6 +26,7 @@ interface Settings {
   /** Hosts of `--cluster.peer`. Replicas get the addresses from 10.0.0.1 on, in the order of their first start. */
   readonly peers?: readonly string[];
   readonly secret?: string;
+  readonly clusterKey?: string;
   /** Without admission, like 0.13.0. */
   readonly isOpen?: boolean;
 }
@@ -38,11 +39,13 @@ beforeEach(() => {
 });
 
 async function start(name: string, settings: Settings = {}): Promise<Replica> {
-  const { peers = [], secret = 'shared', isOpen = false } = settings;
+  const { peers = [], secret = 'shared', clusterKey, isOpen = false } = settings;
   const files = { secret };
   network.options = {
     peers: peers.map((host) => ({ host, port: PORT })),
-    linkKeys: isOpen ? undefined : network.linkKeys(() => files.secret),
+    linkKeys: isOpen
+      ? undefined
+      : network.linkKeys(() => [files.secret, ...(clusterKey === undefined ? [] : [clusterKey])]),
   };
   const replica = network.create(name);
   const received: string[] = [];
@@ -126,6 +129,23 @@ describe('replicas of one installation', () => {
     await advance(30_000);
     expect([a, b, c].flatMap(warnings)).toEqual([]);
   });
+
+  it.each([
+    ['stored', ['b']],
+    ['of another cluster', []],
+    [undefined, []],
+  ])(
+    'with an edited file and the cluster key %s, link to %j before DNS lists it',
+    async (clusterKey, peers) => {
+      const a = await start('a', { clusterKey: 'stored' });
+      await start('b', {
+        peers: ['10.0.0.1'],
+        secret: 'edited',
+        ...(clusterKey && { clusterKey }),
+      });
+      expect(a.cluster.link.peers).toEqual(peers);
+    },
+  );
 
   it('link through a configured address that no member advertises', async () => {
     network.forwarded.set('192.0.2.1', ['10.0.0.1']);
@@ -269,7 +289,7 @@ describe('a member that is not listed and has other files', () => {
 
   it('can test only a limited number of guesses per second', async () => {
     const guess = (secret: string): boolean => {
-      const keys = network.linkKeys(() => secret);
+      const keys = network.linkKeys(() => [secret]);
       const self = { name: 'stranger', endpoint: { host: '10.0.0.3', port: PORT } };
       const to = { name: 'a', endpoint: { host: '10.0.0.1', port: PORT } };
       const frames = new Credentials(self, keys, network.clock).proofFor(to);

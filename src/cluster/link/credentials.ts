@@ -13,8 +13,8 @@ export type Identity = Pick<ClusterMember, 'name' | 'endpoint'>;
 export interface LinkKeys {
   /** Random, and never leaves the process. */
   readonly sessionKey: Uint8Array;
-  /** Equal on replicas that have the same files. Undefined until they are loaded. */
-  readonly sharedSecret: () => string | undefined;
+  /** A member is admitted if it has one of these at the same position. */
+  readonly sharedSecrets: () => readonly string[];
 }
 
 /** Includes the address, because any member can claim a name by gossip. */
@@ -46,8 +46,8 @@ export class Credentials {
    * admitted. The sequence number 0 keeps them from reaching a channel.
    */
   proofFor(member: Identity): readonly EncodedFrame[] {
-    const data = this.#proof(this.#self, member);
-    if (data === undefined) return [];
+    const data = Buffer.concat(this.#proofs(this.#self, member));
+    if (data.length === 0) return [];
     return [
       encodeFrame({ kind: 'message', sequence: 0, replyTo: 0, channel: PROOF_CHANNEL, data }),
     ];
@@ -58,17 +58,19 @@ export class Credentials {
     if (second !== this.#wrongProofs.second) this.#wrongProofs = { second, count: 0 };
     if (first?.channel !== PROOF_CHANNEL || this.#wrongProofs.count >= MAX_WRONG_PROOFS_PER_SECOND)
       return false;
-    const expected = this.#proof(sender, this.#self);
-    if (first.data.length === expected?.length && timingSafeEqual(first.data, expected))
-      return true;
+    const isIncluded = (expected: Uint8Array, i: number): boolean => {
+      const given = first.data.subarray(i * expected.length, (i + 1) * expected.length);
+      return given.length === expected.length && timingSafeEqual(given, expected);
+    };
+    if (this.#proofs(sender, this.#self).some(isIncluded)) return true;
     this.#wrongProofs.count++;
     return false;
   }
 
-  #proof(from: Identity, to: Identity): Uint8Array | undefined {
-    const secret = this.#keys.sharedSecret();
-    if (secret === undefined) return undefined;
+  #proofs(from: Identity, to: Identity): Uint8Array[] {
     const message = JSON.stringify(['tocsin/link/proof', idOf(from), idOf(to)]);
-    return createHmac('sha256', secret).update(message).digest();
+    return this.#keys
+      .sharedSecrets()
+      .map((secret) => createHmac('sha256', secret).update(message).digest());
   }
 }

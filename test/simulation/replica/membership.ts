@@ -54,7 +54,7 @@ export function openCluster(options: MembershipOptions): Cluster {
       reconnectIntervalMs: 10_000,
       reconnectTimeoutMs: 6 * 3_600_000,
       // The name is unique to the process.
-      linkKeys: { sessionKey: Buffer.from(name), sharedSecret: () => 'same files' },
+      linkKeys: { sessionKey: Buffer.from(name), sharedSecrets: () => ['same files'] },
     },
     {
       clock,

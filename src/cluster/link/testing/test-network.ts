@@ -82,8 +82,8 @@ export class TestNetwork {
   }
 
   /** Keys for one process. Set them in `options` to enable admission. */
-  linkKeys(sharedSecret: LinkKeys['sharedSecret']): LinkKeys {
-    return { sessionKey: this.#random.bytes(32), sharedSecret };
+  linkKeys(sharedSecrets: LinkKeys['sharedSecrets']): LinkKeys {
+    return { sessionKey: this.#random.bytes(32), sharedSecrets };
   }
 
   #endpoint(name: string): Endpoint {
