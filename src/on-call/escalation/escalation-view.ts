@@ -219,10 +219,13 @@ export class EscalationView {
   turnTest(group: AggregationGroup): (alert: Alert) => boolean {
     const step = this.#deps.chains.find(group.route)?.step;
     if (step === undefined) return () => false;
+    // After a reload, this dispatcher no longer finds the incident of a flush that is still waiting.
+    const initial = this.#incidents.existing(group);
     return (alert) => {
       if (isSkipped(step, alert, this.#deps)) return true;
-      if (group.route.isEscalation && this.#groups.awaitsResend(alert)) return true;
-      const incident = group.route.isEscalation ? this.#incidents.existing(group) : undefined;
+      if (!group.route.isEscalation) return false;
+      if (this.#groups.awaitsResend(alert)) return true;
+      const incident = this.#incidents.existing(group) ?? initial;
       return incident !== undefined && !arrivalsAt(incident, step, this.#deps)(alert);
     };
   }

@@ -47,7 +47,10 @@ function judgeDelivery(
   const sinceMs = Math.max(
     ...firing.map((alert) => acknowledgedMs(evidence, alert, delivery) ?? Infinity),
   );
-  if (sinceMs === Infinity) return [];
+  // A log entry lasts for two repeat intervals. After a longer mute, this is a first notification, which no acknowledgement stops.
+  const expiryMs = previous.atMs + 2 * evidence.plan.settings.repeatIntervalMs;
+  const hasExpired = firing.every(({ muted }) => containing(muted.possibly, expiryMs));
+  if (sinceMs === Infinity || hasExpired) return [];
   const isCutOff = isUnreplicated(evidence, sinceMs, delivery);
   return [
     {

@@ -167,8 +167,15 @@ function reachable(
   const open = union(waitingFor(undefined));
   const { afterMs: escalateAfterMs = Infinity, by } = plan.settings.escalation ?? {};
   const timers: Interval = [timersSinceMs(evidence, level, delivery), delivery.atMs];
+  // A call that still waits for the phone when its step's hours end is not made.
+  const mayMissHours =
+    by === 'calls' &&
+    integrations
+      .flatMap((each) => conditions.offDuty(each))
+      .some(([fromMs]) => containing([timers], fromMs));
   const afterMs =
-    by !== 'follow-ups' && (conditions.mayBeUndelivered(timers) || contract.skewMs > 0)
+    by !== 'follow-ups' &&
+    (conditions.mayBeUndelivered(timers) || mayMissHours || contract.skewMs > 0)
       ? Math.min(escalateAfterMs, UNDELIVERED_AFTER_MS)
       : escalateAfterMs;
   const steps = integrations.slice(0, level + 1).map((integration) => ({
