@@ -26,7 +26,6 @@ describe('a saved plan', () => {
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
-    'resend-follows-the-first-replicas-flush-of-an-expiry.json': 'early escalation',
     'resumed-replica-takes-a-turn-without-a-waiting-group.json': 'late',
     'slow-digest-is-missing-from-the-timeline.json': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',

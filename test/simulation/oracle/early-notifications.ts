@@ -81,7 +81,7 @@ function isBeforeGroupInterval(
   // A follower's message also lists an alert that joined during its peer wait, and that reaches the step only afterwards.
   const peerWait: Interval = [previous.atMs - contract.peerWaitMs, previous.atMs];
   const hasJoined = ({ id, firing: { possibly } }: AlertHistory): boolean =>
-    firing.includes(id) && possibly.some(([fromMs]) => containing([peerWait], fromMs));
+    previous.firing.includes(id) && possibly.some(([fromMs]) => containing([peerWait], fromMs));
   if (isStep && members.some(hasJoined)) return false;
   const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
   // A new alert first releases a held resolution, and then has its own `group_wait`.
