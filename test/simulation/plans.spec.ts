@@ -27,6 +27,7 @@ describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
     'resumed-replica-takes-a-turn-without-a-waiting-group.json': 'late',
+    'route-edit-during-a-hold.json': 'early escalation',
     'slow-digest-is-missing-from-the-timeline.json': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
   };

@@ -20,7 +20,7 @@ import {
 import type { Delivery } from '../observations.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
-import { MAX_BACKOFF_MS } from './contract.ts';
+import { MAX_BACKOFF_MS, SLACK_MS } from './contract.ts';
 import { flushWaitMs, missedDeadlineMs, overdue, unnoticed } from './deadlines.ts';
 import {
   deliveriesOf,
@@ -64,11 +64,26 @@ function missingFiring(
   const answered = (alert.escalates ? acknowledged.possibly : []).flatMap((period) =>
     within(shownFiring(evidence, integration, id), period),
   );
-  const excluded = [...notified, ...answered, ...unknownResolutions(evidence, alert, integration)];
+  const excluded = [
+    ...notified,
+    ...answered,
+    ...unknownResolutions(evidence, alert, integration),
+    ...noLongerReported(evidence, alert),
+  ];
   const wrong = due.flatMap((period) => without(period, excluded));
   return overdue(evidence, { integration, alert, status: 'firing' }, wrong, (atMs) =>
     notified.some(([fromMs]) => fromMs === atMs),
   );
+}
+
+/** The contract's exception for a restarted sender: once its alert is reported as resolved, the next page needs a resend. */
+function noLongerReported(evidence: Evidence, { id, forgotten }: AlertHistory): Interval[] {
+  return deliveriesOf(evidence, 'team/0', id)
+    .filter(({ resolved }) => resolved.includes(id))
+    .flatMap(({ atMs }): Interval[] => {
+      const [, resentMs] = containing(forgotten, atMs) ?? [];
+      return resentMs === undefined ? [] : [[atMs - SLACK_MS, resentMs]];
+    });
 }
 
 /**
@@ -206,7 +221,9 @@ function missingRepeats(evidence: Evidence, alert: AlertHistory, integration: st
   );
   const [firstMs = Infinity] = recent[0] ?? [];
   return certainlyOpen(alert)
-    .flatMap((period) => without(period, [[0, firstMs], ...recent]))
+    .flatMap((period) =>
+      without(period, [[0, firstMs], ...recent, ...noLongerReported(evidence, alert)]),
+    )
     .filter(([fromMs]) => containing(shownFiring(evidence, integration, alert.id), fromMs))
     .flatMap((period): Finding[] => {
       const atMs = missedDeadlineMs(evidence, integration, period);
