@@ -215,9 +215,13 @@ function causeOf(
   };
   const sinceOf = ({ atMs }: Delivery): Interval => [atMs, delivery.atMs];
   const isConfirmed = (each: Delivery): boolean => isConfirmedFor(evidence, each, delivery);
-  const isSameSide = (each: Delivery): boolean =>
-    !conditions.areSeparated(each.replica, delivery.replica, [each.atMs, each.atMs]) ||
-    conditions.replicatedMs(each.atMs) < conditions.earliestFlushMs(delivery);
+  // A replica can share a delivery only once it has the response.
+  const isSameSide = ({ replica, atMs, respondedMs = atMs }: Delivery): boolean =>
+    [atMs, respondedMs].every(
+      (ms) =>
+        !conditions.areSeparated(replica, delivery.replica, [ms, ms]) ||
+        conditions.replicatedMs(ms) < conditions.earliestFlushMs(delivery),
+    );
   const isUnstalled = (each: Delivery): boolean =>
     each.replica === delivery.replica || !isEitherStalled(evidence, each, delivery, sinceOf(each));
 

@@ -239,14 +239,15 @@ function omissions(evidence: Evidence, incident: Incident, { integration }: Step
     if (isRepeated || !contract.isHealthy([atMs, atMs])) return [];
     const flushMs = conditions.earliestFlushMs(delivery);
     const offDuty = conditions.offDuty(integration);
+    const outages = conditions.receiverOutages(integration);
     const mutes = members
       .flatMap(({ alert }) => alert.muted.possibly)
-      .filter((each) => overlapsAny(each, offDuty));
+      .filter((each) => overlapsAny(each, outages));
     const deferrals = [...offDuty, ...mutes].map(([fromMs, toMs]): Interval => [
       fromMs,
       toMs + contract.flushMs,
     ]);
-    const waits = union([...conditions.receiverOutages(integration), ...deferrals], SLACK_MS);
+    const waits = union([...outages, ...deferrals], SLACK_MS);
     const [engagedMs = flushMs] = waits.find((each) => overlaps(each, [flushMs, atMs - 1])) ?? [];
     const flush: Interval = [Math.min(engagedMs, flushMs), atMs];
     // Before a route edit merged the groups, the step was reached by another incident.

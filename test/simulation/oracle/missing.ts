@@ -287,10 +287,12 @@ function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] 
   const { afterMs = Infinity } = plan.settings.escalation ?? {};
   if (!alert.escalates) return [];
   const pauses = plan.replicas === 1 ? conditions.periodsOf('freeze') : [];
+  const downtimes = plan.replicas === 1 ? conditions.downtimesOf(0) : [];
   return escalationIntegrations(plan).flatMap((integration, level) => {
     // Each step gets its full time, so a downtime or pause that delays one notification delays the next one too.
     const dueMs = (fromMs: number): number => {
-      let atMs = contract.deadlineMs(fromMs, { waitMs: flushWaitMs(evidence, alert, fromMs) });
+      const [, runningMs = fromMs] = containing(downtimes, fromMs) ?? [];
+      let atMs = contract.deadlineMs(runningMs, { waitMs: flushWaitMs(evidence, alert, fromMs) });
       for (let step = 0; step <= level; step++) {
         const [, resumedMs = 0] = pauses.findLast((each) => overlaps(each, [fromMs, atMs])) ?? [];
         atMs = Math.max(atMs, resumedMs) + afterMs;
