@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
 import { HOUR_MS } from '../../base/duration.ts';
+import type { HttpSender } from '../../http-client/http-sender.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { failing } from '../../notify/testing/pipeline-lab.ts';
 import { Engine } from '../testing/engine.ts';
@@ -106,15 +107,20 @@ receivers: [{ name: team, slack_configs: [{ ${options} }, { send_resolved: true 
 });
 
 it.each([
-  { when: 'in its first flush', hasUndelivered: false },
-  { when: 'after an alert was undelivered', hasUndelivered: true },
+  { when: 'in its first flush', hasUndelivered: false, extensions: '' },
+  { when: 'after an alert was undelivered', hasUndelivered: true, extensions: '' },
+  {
+    when: 'beside a wait for min_interval',
+    hasUndelivered: false,
+    extensions: `receivers: [{ name: team, http_configs: [{ url: 'http://sms.test/', json: {}, min_interval: 15m }] }]`,
+  },
 ])(
   'pages a healthy integration while another retries its resolution $when',
-  async ({ hasUndelivered }) => {
+  async ({ hasUndelivered, extensions }) => {
     const main = `
 route: { receiver: team }
 receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
-    const cluster = new TestCluster('gossip', { main, extensions: '' });
+    const cluster = new TestCluster('gossip', { main, extensions });
     const messages: [string[], string[]] = [[], []];
     const [pager, hook] = messages;
     let isDown = false;
@@ -130,7 +136,12 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
         },
       };
     };
-    const replica = await cluster.start('a', { notifierOf });
+    const httpSender: HttpSender = {
+      redact: (text) => text,
+      close: () => Promise.resolve(),
+      send: () => Promise.resolve({ status: 200, headers: {}, body: '' }),
+    };
+    const replica = await cluster.start('a', { notifierOf, httpSender });
     await cluster.advance(30_000);
     const startsAtMs = cluster.nowMs;
     const post = (alertname: string, forMs: number, sinceMs = startsAtMs): void =>
