@@ -3,8 +3,11 @@ import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
 import { HOUR_MS } from '../../base/duration.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
+import { Silences } from '../../muting/silences/silences.ts';
+import { equal } from '../../muting/silences/testing/a-silence.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { failing } from '../../notify/testing/pipeline-lab.ts';
+import { msToNs } from '../../state/records/records.ts';
 import { Engine } from '../testing/engine.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
@@ -166,3 +169,53 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
     expect(pager).toEqual(['A', 'resolved', 'C']);
   },
 );
+
+it.each([
+  { request: 'report of missed alerts', options: '', expected: ['-A B'] },
+  { request: 'muted resolution', options: 'send_resolved: true', expected: ['A', '-A', 'B'] },
+])('pages a recovered integration whose $request still hangs', async ({ options, expected }) => {
+  const main = `
+global: { slack_api_url: 'http://chat.test/' }
+route: { receiver: team }
+receivers: [{ name: team, slack_configs: [{ ${options} }] }]`;
+  const cluster = new TestCluster('gossip', { main, extensions: '' });
+  const messages: string[] = [];
+  const isMuted = options !== '';
+  let isHanging = !isMuted;
+  const notifier: Notifier = {
+    notify: async ({ alerts }, signal) => {
+      if (isHanging) {
+        await once(signal, 'abort');
+        return failing(true);
+      }
+      const names = alerts.map(
+        ({ alert, status }) =>
+          `${status === 'resolved' ? '-' : ''}${alert.labels.get('alertname')}`,
+      );
+      messages.push(names.join(' '));
+      return { kind: 'sent' };
+    },
+  };
+  const replica = await cluster.start('a', { notifierOf: () => notifier });
+  await cluster.advance(30_000);
+  const post = (alertname: string, startsAtMs: number, forMs: number): void =>
+    replica.post({ labels: { alertname }, startsAtMs, endsAtMs: cluster.nowMs + forMs });
+
+  const startsAtMs = cluster.nowMs;
+  post('A', startsAtMs, HOUR_MS);
+  await cluster.advance(60_000);
+  isHanging = true;
+  if (isMuted) {
+    const { nowMs } = cluster;
+    const times = { startsAtNs: msToNs(nowMs), endsAtNs: msToNs(nowMs + HOUR_MS) };
+    const fields = { id: '', createdBy: 'ann', comment: '', annotations: {}, ...times };
+    const silence = { ...fields, matcherSets: [[equal('alertname', 'A')]] };
+    await Promise.all([replica.parts.app.get(Silences).set(silence, nowMs), cluster.advance(1000)]);
+  }
+  post('A', startsAtMs, 0);
+  await cluster.advance(300_000);
+  isHanging = false;
+  post('B', cluster.nowMs, HOUR_MS);
+  await cluster.advance(32_000);
+  expect(messages).toEqual(expected);
+});
