@@ -9,7 +9,7 @@ import type { Notifier } from '../../notify/notifier.ts';
 import { failing } from '../../notify/testing/pipeline-lab.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { Engine } from '../testing/engine.ts';
-import { TestCluster } from '../testing/test-cluster.ts';
+import { type ClusterReplica, TestCluster } from '../testing/test-cluster.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hook.test/' }]";
 
@@ -219,3 +219,32 @@ receivers: [{ name: team, slack_configs: [{ ${options} }] }]`;
   await cluster.advance(32_000);
   expect(messages).toEqual(expected);
 });
+
+it.each([[['a']], [['a', 'b']]])(
+  'pages a new firing right after its late resolution, with the replicas %j',
+  async (names) => {
+    const main = `
+route: { receiver: team }
+receivers: [{ name: team, ${HOOK} }]`;
+    const cluster = new TestCluster('gossip', { main, extensions: '' });
+    const replicas: ClusterReplica[] = [];
+    for (const name of names) replicas.push(await cluster.start(name));
+    await cluster.advance(30_000);
+    const post = (startsAtMs: number, forMs: number): void => {
+      const alert = { labels: { alertname: 'A' }, startsAtMs, endsAtMs: cluster.nowMs + forMs };
+      for (const replica of replicas) replica.post(alert);
+    };
+
+    const startsAtMs = cluster.nowMs;
+    post(startsAtMs, HOUR_MS);
+    await cluster.advance(60_000);
+    cluster.isReceiverDown = true;
+    post(startsAtMs, 0);
+    await cluster.advance(290_000);
+    post(cluster.nowMs, HOUR_MS);
+    await cluster.advance(35_000);
+    cluster.isReceiverDown = false;
+    await cluster.advance(120_000);
+    expect(cluster.notified).toEqual(['A firing', 'A resolved', 'A firing']);
+  },
+);
