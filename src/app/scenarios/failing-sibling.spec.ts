@@ -172,15 +172,17 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
 
 it.each([
   { request: 'report of missed alerts', options: '', expected: ['-A B'] },
+  { request: 'resolution of an unsent alert', options: 'send_resolved: true', expected: ['-A B'] },
   { request: 'muted resolution', options: 'send_resolved: true', expected: ['A', '-A', 'B'] },
-])('pages a recovered integration whose $request still hangs', async ({ options, expected }) => {
+])('pages a recovered integration whose $request still hangs', async (testCase) => {
+  const { request, options, expected } = testCase;
   const main = `
 global: { slack_api_url: 'http://chat.test/' }
 route: { receiver: team }
 receivers: [{ name: team, slack_configs: [{ ${options} }] }]`;
   const cluster = new TestCluster('gossip', { main, extensions: '' });
   const messages: string[] = [];
-  const isMuted = options !== '';
+  const isMuted = request === 'muted resolution';
   let isHanging = !isMuted;
   const notifier: Notifier = {
     notify: async ({ alerts }, signal) => {
