@@ -26,7 +26,6 @@ describe('a saved plan', () => {
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
-    'peer-resolves-a-short-firing-of-two-senders.json': 'timeline denies a delivery',
     'resumed-replica-takes-a-turn-without-a-waiting-group.json': 'late',
     'route-edit-during-a-hold.json': 'early escalation',
     'slow-digest-is-missing-from-the-timeline.json': 'timeline denies a delivery',
