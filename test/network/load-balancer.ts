@@ -7,7 +7,7 @@
 // `upgrade` replaces the previous release with this build and rolls back, while incidents escalate and the receivers
 // fail twice. Without --from, it builds that release from Git history.
 // Alertmanager does not support a load balancer, so there the senders post to every replica.
-// Fails if Tocsin loses an alert, a page or an acknowledgement, or sends any wrong notification with a fault in `HARMLESS_FAULTS`.
+// Fails if Tocsin is late with an alert, loses one, a page or an acknowledgement, or sends any wrong notification with a fault in `HARMLESS_FAULTS`.
 import { randomUUID } from 'node:crypto';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -40,6 +40,8 @@ import { EXTENSIONS, FIRING_MS, Workload } from './workload.ts';
 
 /** Covers `group_interval` and the last replica's wait of twice `--cluster.peer-timeout`. */
 const DRAIN_MS = 80_000;
+/** How long an alert that has missed the drain is still awaited, to tell a late notification from a lost one. */
+const OVERTIME_MS = 180_000;
 /** Faults begin once the first groups are being notified. */
 const FAULT_DELAY_MS = 15_000;
 const DOWNTIME_MS = 20_000;
@@ -55,6 +57,7 @@ const HARMLESS_FAULTS = ['none', 'rollout', 'receiver-outage'];
 
 const FIGURES = {
   ...LEDGER_FIGURES,
+  late: 'Alerts that were notified only after the deadline',
   lostAcknowledgements: 'Acknowledged alerts that a replica lacks, or shows as unacknowledged',
   dropped: 'Alerts that Prometheus failed to send',
   retried: 'Requests that the source had to retry',
@@ -259,6 +262,9 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
     ),
   ]);
   await wait(DRAIN_MS);
+  const overdue = ledger.figures.lost;
+  const overtime = AbortSignal.timeout(OVERTIME_MS);
+  while (ledger.figures.lost > 0 && !overtime.aborted) await wait(1000);
   for (const page of incidents.lost) console.log(`Lost: ${page}`);
   if (options.verbose)
     console.log(
@@ -267,6 +273,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   return {
     ...ledger.figures,
     ...incidents.figures,
+    late: Math.max(0, overdue - ledger.figures.lost),
     lostAcknowledgements: isTocsin ? await acknowledged.countLost(replicaUrls) : 0,
     dropped: await workload.droppedAlerts(),
     retried: workload.failedSourceRequests,
@@ -276,7 +283,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
 
 function isAcceptable(fault: string, figures: Figures): boolean {
   const wrong = figures.duplicates + figures.falselyResolved + figures.falselyFiring;
-  const lost = figures.lost + figures.lostPages + figures.lostAcknowledgements;
+  const lost = figures.lost + figures.late + figures.lostPages + figures.lostAcknowledgements;
   return lost === 0 && (wrong === 0 || !HARMLESS_FAULTS.includes(fault));
 }
 
