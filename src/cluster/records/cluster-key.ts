@@ -1,15 +1,14 @@
-import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
-import { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { DAY_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import { Random } from '../../base/random.ts';
-import { Scheduler } from '../../base/scheduler.ts';
+import type { Random } from '../../base/random.ts';
+import type { Scheduler } from '../../base/scheduler.ts';
 import { compareByEncoding, type RecordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
-import { ClusterConnection } from '../cluster-connection.ts';
+import type { ClusterConnection } from '../cluster-connection.ts';
 import type { RecordCollection } from './record-collection.ts';
-import { Records } from './records.ts';
+import type { Records } from './records.ts';
 
 const LIFETIME_MS = 60 * DAY_MS;
 const CHECK_INTERVAL_MS = 10_000;
@@ -36,17 +35,22 @@ const KIND: RecordKind<KeyRecord> = {
  * A random secret that linked gossip peers share and store. A replica that restarts with edited files is admitted by it, without
  * waiting for DNS. If several replicas generate one at once, the merge selects one.
  */
-@Injectable()
 export class ClusterKey {
   readonly #records: RecordCollection<KeyRecord>;
+  readonly #connection: ClusterConnection;
+  readonly #clock: Clock;
+  readonly #random: Random;
 
   constructor(
     records: Records,
     scheduler: Scheduler,
-    private readonly connection: ClusterConnection,
-    private readonly clock: Clock,
-    private readonly random: Random,
+    connection: ClusterConnection,
+    clock: Clock,
+    random: Random,
   ) {
+    this.#connection = connection;
+    this.#clock = clock;
+    this.#random = random;
     this.#records = records.collection(KIND);
     if (connection.cluster !== undefined && connection.database === undefined)
       scheduler.every('cluster key renewal', CHECK_INTERVAL_MS, () => this.#renew());
@@ -58,11 +62,11 @@ export class ClusterKey {
 
   /** Keeps the secret, which a stopped replica will need. */
   #renew(): void {
-    const { cluster, isCaughtUp } = this.connection;
+    const { cluster, isCaughtUp } = this.#connection;
     if (!isCaughtUp || cluster?.link.peers.length === 0) return;
-    const nowMs = this.clock.now();
+    const nowMs = this.#clock.now();
     if ((this.#records.get(ID)?.expiresAtMs ?? 0) > nowMs + LIFETIME_MS / 2) return;
-    const secret = this.secret ?? Buffer.from(this.random.bytes(32)).toString('base64url');
+    const secret = this.secret ?? Buffer.from(this.#random.bytes(32)).toString('base64url');
     this.#records.put({ secret, expiresAtMs: nowMs + LIFETIME_MS }, nowMs);
   }
 }
