@@ -25,6 +25,7 @@ describe('a saved plan', () => {
 
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
+    'backdated-alert-joins-a-postponed-flush.json': 'early escalation',
     'group-between-flushes-misses-a-turn.json': 'late',
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
     'resumed-replica-takes-a-turn-without-a-waiting-group.json': 'late',

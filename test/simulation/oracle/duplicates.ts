@@ -1,6 +1,6 @@
 // Notifications that tell a receiver nothing new.
 import { escalationIntegrations, minIntervalMs, sendsResolved } from '../configuration.ts';
-import { containing, covers, type Interval, overlapsAny } from '../intervals.ts';
+import { containing, covers, type Interval, overlaps, overlapsAny } from '../intervals.ts';
 import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
 import { LATENCY_MS, SLACK_MS } from './contract.ts';
@@ -262,9 +262,13 @@ function repairs(
   // A replica that was isolated holds the resolutions of expired alerts for up to one more lifetime.
   const isHeld =
     delivery.resolved.length > 0 && conditions.isIsolated(delivery.replica, previous.atMs);
+  const mutes =
+    evidence.alerts.find(({ id }) => id === firstAlertOf(delivery))?.muted.possibly ?? [];
+  const flush: Interval = [settledMs, contract.deadlineMs(settledMs, { isContested: true })];
+  const [, dueMs = settledMs] = mutes.findLast((each) => overlaps(each, flush)) ?? [];
   return (
     delivery.atMs <=
-    contract.deadlineMs(settledMs + (isHeld ? conditions.holdAfterIsolationMs : 0), {
+    contract.deadlineMs(dueMs + (isHeld ? conditions.holdAfterIsolationMs : 0), {
       isContested: true,
     }) +
       minIntervalMs(evidence.plan, delivery.integration)
