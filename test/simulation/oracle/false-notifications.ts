@@ -98,6 +98,7 @@ function hasStaleAnnotation(
       each.id === id &&
       each.firing &&
       each.replica === replica &&
+      each.sentMs > evaluatedMs + REPLICATION_MS &&
       containing([newer], each.acceptedMs ?? Infinity),
   );
 }

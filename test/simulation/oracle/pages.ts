@@ -151,11 +151,14 @@ function causeOf(
  */
 function mayHaveGivenUp(
   { plan, conditions }: Evidence,
-  { integration, rejections }: Channel,
+  { integration, rejections, deliveries }: Channel,
   during: Interval,
   problemMs: number,
 ): boolean {
-  const failures = rejections.filter(({ atMs }) => containing([during], atMs));
+  const unanswered = deliveries.filter(({ respondedMs }) => respondedMs === undefined);
+  const failures = [...rejections, ...unanswered]
+    .filter(({ atMs }) => containing([during], atMs))
+    .sort((a, b) => a.atMs - b.atMs);
   const [first] = failures;
   if (first === undefined) return false;
   if (failures.some(({ errorStatus }) => errorStatus === 400)) return true;

@@ -192,7 +192,8 @@ function isHistoryLostAfter({ plan, downtimes }: Observations, atMs: number): bo
   return downtimes.some(
     (each) =>
       (!plan.database && (each.emptyStartMs ?? -Infinity) > atMs) ||
-      (each.fromMs > atMs && losesWrites(plan, each)),
+      (each.fromMs > atMs && losesWrites(plan, each)) ||
+      (each.kind === 'crash' && Math.abs(each.fromMs - atMs) < FIRST_WRITE_MS),
   );
 }
 
