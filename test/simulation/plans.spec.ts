@@ -25,6 +25,7 @@ describe('a saved plan', () => {
 
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
+    'alert-continues-an-incident-whose-end-is-postponed.json': 'early escalation',
     'backdated-alert-joins-a-postponed-flush.json': 'early escalation',
     'group-between-flushes-misses-a-turn.json': 'late',
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
