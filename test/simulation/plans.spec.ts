@@ -27,6 +27,7 @@ describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'alert-continues-an-incident-whose-end-is-postponed.json': 'early escalation',
     'backdated-alert-joins-a-postponed-flush.json': 'early escalation',
+    'follower-pages-a-short-firing-and-reboots.json': 'lost',
     'group-between-flushes-misses-a-turn.json': 'late',
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
     'resumed-replica-takes-a-turn-without-a-waiting-group.json': 'late',

@@ -162,7 +162,13 @@ function mayHaveGivenUp(
   const [first] = failures;
   if (first === undefined) return false;
   if (failures.some(({ errorStatus }) => errorStatus === 400)) return true;
-  const flushMs = first.firing.length === 0 ? first.atMs : during[0];
+  // While two senders disagree, the resolution can begin to fail before the problem has ended for both.
+  const retried = rejections.find(
+    ({ firing, atMs }) =>
+      firing.length === 0 &&
+      containing([[first.atMs - plan.settings.groupIntervalMs, first.atMs]], atMs),
+  );
+  const flushMs = first.firing.length === 0 ? (retried ?? first).atMs : during[0];
   const lastMs = failures.at(-1)?.atMs ?? first.atMs;
   const [fromMs, toMs] = containing(conditions.receiverOutages(integration), lastMs) ?? [
     first.atMs,
