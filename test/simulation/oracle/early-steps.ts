@@ -12,6 +12,7 @@ import {
 import { escalationIntegrations, isPhone } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
+import { SLACK_MS } from './contract.ts';
 import { missedDeadlineMs } from './deadlines.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import {
@@ -204,10 +205,16 @@ function possiblyWaiting(
 ): Interval[] {
   const { contract, conditions } = evidence;
   const { id, firing, bridged, refiringsMs, acknowledged } = alert;
+  // A paused server flushes when it resumes.
+  const flushedMs = (atMs: number): number => {
+    const deadlineMs = contract.deadlineMs(atMs);
+    const [, resumedMs = 0] = containing(conditions.periodsOf('freeze'), deadlineMs) ?? [];
+    return Math.max(deadlineMs, resumedMs + SLACK_MS);
+  };
   const episodes = union(
     [...firing.possibly, ...bridged].map(([fromMs, toMs]): Interval => [
       fromMs,
-      conditions.endWithDowntimeMs([toMs, contract.deadlineMs(conditions.replicatedMs(toMs))]),
+      conditions.endWithDowntimeMs([toMs, flushedMs(conditions.replicatedMs(toMs))]),
     ]),
   );
   const earlier = (integration === undefined ? [] : deliveriesOf(evidence, integration, id)).filter(

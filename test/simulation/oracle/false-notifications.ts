@@ -47,8 +47,13 @@ function contradiction(
     const isAlone = evidence.downtimes.some(({ fromMs, toMs }) =>
       covers([[fromMs, toMs]], recently),
     );
+    // After its senders have restarted and forgotten it, only the problem itself continues.
+    const unreported = alert.forgotten.map(([fromMs, toMs]): Interval => {
+      const next = evidence.posts.find((each) => each.id === id && each.sentMs > fromMs);
+      return [fromMs, Math.min(toMs, next?.sentMs ?? Infinity)];
+    });
     const continuing = [
-      ...firing.certainly,
+      ...firing.certainly.flatMap((each) => without(each, unreported)),
       ...alert.interrupted,
       ...(isAlone ? alert.bridged : []),
     ];

@@ -19,6 +19,7 @@ import {
   type Evidence,
   firstAlertOf,
   groupMembers,
+  shownFiring,
 } from './evidence.ts';
 import type { Cause, Finding } from './finding.ts';
 import { unmuted } from './missing.ts';
@@ -214,6 +215,9 @@ function inventedResolutions(evidence: Evidence, channel: Channel): Finding[] {
     const { firing, resolved, atMs } = delivery;
     // As in Alertmanager, the resolution of an open incident also lists the alerts that fired between two flushes.
     if (firing.length > 0 || (deliveries[i - 1]?.firing.length ?? 0) > 0) return [];
+    // After a route edit, the page had another group key.
+    if (resolved.some((id) => containing(shownFiring(evidence, integration, id), atMs - 1)))
+      return [];
     const listed = members.filter(({ id }) => resolved.includes(id));
     const isInvented = listed.every(({ id, firing: { certainly, possibly } }) => {
       // The resolution of an alert that has fired again is about the previous firing. `checkFalseNotifications` judges its delay.
