@@ -133,7 +133,7 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     (each) =>
       each.errorStatus === 400 &&
       each.integration === integration &&
-      each.firing.includes(alert.id),
+      [...each.firing, ...each.resolved].includes(alert.id),
   );
   const failing = [
     ...conditions.receiverOutages(integration),

@@ -41,8 +41,14 @@ function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]
           : MAX_BACKOFF_MS;
       // A replica that has just lost its peers waits for them before it retries.
       const peerWaitMs = containing(cutOffs, atMs) ? contract.peerWaitMs : 0;
-      const deadlineMs =
-        closedMs + backoffMs + peerWaitMs + minIntervalMs(plan, failed.integration) + SLACK_MS;
+      const intervalMs = minIntervalMs(plan, failed.integration);
+      // A peer does not count this failed attempt, and its own message starts another interval.
+      const peers = requests.findLast(
+        (each) =>
+          each.replica !== failed.replica && containing([[atMs, atMs + intervalMs]], each.atMs),
+      );
+      const turnMs = Math.max(closedMs, peers?.closedMs ?? 0) + intervalMs;
+      const deadlineMs = turnMs + backoffMs + peerWaitMs + SLACK_MS;
       const next = requests.find((each) => each.atMs > atMs && each.groupKey === groupKey);
       const during: Interval = [atMs, deadlineMs];
       if (
