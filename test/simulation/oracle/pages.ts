@@ -12,6 +12,7 @@ import type { Delivery, ReceiverRequest } from '../observations.ts';
 import type { Plan } from '../plan/plan.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
+import { LATENCY_MS } from './contract.ts';
 import { missedDeadlineMs } from './deadlines.ts';
 import {
   deliveriesOf,
@@ -178,7 +179,8 @@ function mayHaveGivenUp(
   // Alertmanager's backoff is at most three quarters of the time since the first failure, and 750 ms.
   const retryMs = toMs + 0.75 * (toMs - fromMs) + 750;
   return (
-    Math.min(retryMs, during[1]) >= Math.max(flushMs + plan.settings.groupIntervalMs, problemMs)
+    Math.min(retryMs, during[1]) >=
+    Math.max(flushMs - LATENCY_MS + plan.settings.groupIntervalMs, problemMs)
   );
 }
 
