@@ -13,6 +13,15 @@ import { type ClusterReplica, TestCluster } from '../testing/test-cluster.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hook.test/' }]";
 
+/** Returns a function that posts an alert. By default, the alert has been firing since the server settled. */
+async function startServer(cluster: TestCluster, options: Parameters<TestCluster['start']>[1]) {
+  const replica = await cluster.start('a', options);
+  await cluster.advance(30_000);
+  const startsAtMs = cluster.nowMs;
+  return (alertname: string, forMs: number, sinceMs = startsAtMs): void =>
+    replica.post({ labels: { alertname }, startsAtMs: sinceMs, endsAtMs: cluster.nowMs + forMs });
+}
+
 it('pages a healthy integration after group_wait while another one fails', async () => {
   const main = `
 route: { receiver: team }
@@ -31,11 +40,7 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
       },
     };
   };
-  const replica = await cluster.start('a', { notifierOf });
-  await cluster.advance(30_000);
-  const startsAtMs = cluster.nowMs;
-  const post = (alertname: string, forMs: number, sinceMs = startsAtMs): void =>
-    replica.post({ labels: { alertname }, startsAtMs: sinceMs, endsAtMs: cluster.nowMs + forMs });
+  const post = await startServer(cluster, { notifierOf });
 
   post('A', HOUR_MS);
   await cluster.advance(60_000);
@@ -144,11 +149,7 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
       close: () => Promise.resolve(),
       send: () => Promise.resolve({ status: 200, headers: {}, body: '' }),
     };
-    const replica = await cluster.start('a', { notifierOf, httpSender });
-    await cluster.advance(30_000);
-    const startsAtMs = cluster.nowMs;
-    const post = (alertname: string, forMs: number, sinceMs = startsAtMs): void =>
-      replica.post({ labels: { alertname }, startsAtMs: sinceMs, endsAtMs: cluster.nowMs + forMs });
+    const post = await startServer(cluster, { notifierOf, httpSender });
 
     post('A', HOUR_MS);
     await cluster.advance(60_000);
