@@ -28,7 +28,6 @@ describe('an open failure', () => {
     'alert-continues-an-incident-whose-end-is-postponed.json': 'early escalation',
     'backdated-alert-joins-a-postponed-flush.json': 'early escalation',
     'follower-pages-a-short-firing-and-reboots.json': 'lost',
-    'follower-sends-on-a-removed-route.json': 'timeline denies a delivery',
     'group-between-flushes-misses-a-turn.json': 'late',
     'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
     'restart-holds-the-end-of-a-muted-group.json': 'lost',
