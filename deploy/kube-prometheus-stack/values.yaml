@@ -6,7 +6,7 @@ alertmanager:
     image:
       registry: registry.example.org
       repository: tocsin
-      tag: 0.13.0
+      tag: 0.14.0
       # Clears a pinned digest of Alertmanager's image, which would override the tag.
       sha: ''
     # The operator chooses flags by this Alertmanager version. Without it, the chart uses the tag, which the operator rejects.

@@ -9,7 +9,7 @@ resources:
 images:
   - name: tocsin
     newName: registry.example.org/tocsin
-    newTag: 0.13.0
+    newTag: 0.14.0
 configMapGenerator:
   - name: tocsin-config
     behavior: replace
