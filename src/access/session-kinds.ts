@@ -1,11 +1,6 @@
 import * as z from 'zod/mini';
 import { jsonCodec } from '../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../state/records/record-kind.ts';
-import { msToNs } from '../state/records/records.ts';
+import { latestExpiryKind } from '../state/records/record-kind.ts';
 
 const sessionKeySchema = z.looseObject({
   id: z.string(),
@@ -25,18 +20,16 @@ const revocationSchema = z.looseObject({
 
 export type Revocation = Readonly<z.infer<typeof revocationSchema>>;
 
-export const SESSION_KEY_KIND = kindOf<SessionKey>('session-key', jsonCodec(sessionKeySchema));
-export const REVOCATION_KIND = kindOf<Revocation>(
-  'session-revocation',
-  jsonCodec(revocationSchema),
-);
+export const SESSION_KEY_KIND = latestExpiryKind<SessionKey>({
+  name: 'session-key',
+  key: ({ id }) => id,
+  durability: 'database',
+  ...jsonCodec(sessionKeySchema),
+});
 
-function kindOf<T extends { readonly id: string; readonly expiresAtMs: number }>(
-  name: string,
-  codec: Pick<RecordFormat<T>, 'encode' | 'decode'>,
-): RecordKind<T> {
-  const expiresAtNs = ({ expiresAtMs }: T): bigint => msToNs(expiresAtMs);
-  const key = ({ id }: T): string => id;
-  const format = { name, key, versionNs: expiresAtNs, expiresAtNs, ...codec };
-  return { ...format, compareContent: compareByEncoding(format), durability: 'database' };
-}
+export const REVOCATION_KIND = latestExpiryKind<Revocation>({
+  name: 'session-revocation',
+  key: ({ id }) => id,
+  durability: 'database',
+  ...jsonCodec(revocationSchema),
+});

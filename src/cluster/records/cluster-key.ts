@@ -4,8 +4,7 @@ import { DAY_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { Random } from '../../base/random.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
-import { compareByEncoding, type RecordKind } from '../../state/records/record-kind.ts';
-import { msToNs } from '../../state/records/records.ts';
+import { latestExpiryKind } from '../../state/records/record-kind.ts';
 import type { ClusterConnection } from '../cluster-connection.ts';
 import type { RecordCollection } from './record-collection.ts';
 import type { Records } from './records.ts';
@@ -17,19 +16,12 @@ const ID = 'current';
 const schema = z.looseObject({ secret: z.string(), expiresAtMs: z.int() });
 type KeyRecord = Readonly<z.infer<typeof schema>>;
 
-const expiresAtNs = ({ expiresAtMs }: KeyRecord): bigint => msToNs(expiresAtMs);
-const format = {
+const KIND = latestExpiryKind<KeyRecord>({
   name: 'cluster-key',
   key: () => ID,
-  versionNs: expiresAtNs,
-  expiresAtNs,
-  ...jsonCodec(schema),
-};
-const KIND: RecordKind<KeyRecord> = {
-  ...format,
-  compareContent: compareByEncoding<KeyRecord>(format),
   durability: 'disk',
-};
+  ...jsonCodec(schema),
+});
 
 /**
  * A random secret that linked gossip peers share and store. A replica that restarts with edited files is admitted by it, without

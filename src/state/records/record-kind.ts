@@ -1,4 +1,5 @@
 import type { Change, StoredRecords } from '../change.ts';
+import { msToNs } from './records.ts';
 import type { ReplicatedRules } from './replicated-map.ts';
 
 /** How records of one kind are identified, versioned and encoded. Stored data depends on all of it. */
@@ -39,4 +40,14 @@ export function compareByEncoding<T>(format: RecordFormat<T>): (a: T, b: T) => n
   return (a, b) =>
     Math.sign(Number(format.expiresAtNs(a) - format.expiresAtNs(b))) ||
     Buffer.compare(format.encode(a), format.encode(b));
+}
+
+/** A kind without a version of its own: the record that expires later wins. */
+export function latestExpiryKind<T extends { readonly expiresAtMs: number }>({
+  durability,
+  ...identity
+}: Pick<RecordKind<T>, 'name' | 'key' | 'encode' | 'decode' | 'durability'>): RecordKind<T> {
+  const expiresAtNs = ({ expiresAtMs }: T): bigint => msToNs(expiresAtMs);
+  const format = { ...identity, versionNs: expiresAtNs, expiresAtNs };
+  return { ...format, compareContent: compareByEncoding(format), durability };
 }
