@@ -13,6 +13,11 @@ const LOST: Finding = {
   message: '',
 };
 
+const original = generatePlan(1, { only: [] });
+const outcomeOf = (plan: Plan, violations: readonly Finding[] = []) =>
+  ({ observations: { plan }, violations, tolerated: [] }) as unknown as Outcome;
+const pass = (plan: Plan) => Promise.resolve(outcomeOf(plan));
+
 describe('a finding of the newer revision', () => {
   it.each<[string, Partial<Finding>, Partial<Finding>]>([
     ['has only moved', { atMs: 9000 }, {}],
@@ -33,11 +38,6 @@ describe('a finding of the newer revision', () => {
 });
 
 describe('a violation that other latencies do not reproduce', () => {
-  const original = generatePlan(1, { only: [] });
-  const outcomeOf = (plan: Plan, violations: readonly Finding[] = []) =>
-    ({ observations: { plan }, violations, tolerated: [] }) as unknown as Outcome;
-  const pass = (plan: Plan) => Promise.resolve(outcomeOf(plan));
-
   it('is reported separately, and does not fail the run', async () => {
     const comparison = new Comparison('old', pass, pass);
     const newer = outcomeOf(original, [{ ...LOST, message: 'no page' }]);
@@ -45,5 +45,23 @@ describe('a violation that other latencies do not reproduce', () => {
     expect((await comparison.report(false).next()).value).toBe(
       '\n=== not in old, but depends on latencies\nseed-1: lost firing, without a fault\n!! 00:01.000 lost: no page',
     );
+  });
+});
+
+describe('an error of the older revision', () => {
+  const comparisonWith = (message: string) =>
+    new Comparison('old', () => Promise.reject(new Error(message)), pass);
+
+  it('skips and names the plan if it is a busy loop', async () => {
+    const comparison = comparisonWith('busy loop: time stands still at 5 ms');
+    expect(await comparison.add('seed-1', outcomeOf(original))).toBe(false);
+    expect((await comparison.report(false).next()).value).toBe(
+      '\n=== not compared, because of a busy loop in old: seed-1',
+    );
+  });
+
+  it('ends the comparison otherwise', async () => {
+    const added = comparisonWith('missing export').add('seed-1', outcomeOf(original));
+    await expect(added).rejects.toThrow('missing export');
   });
 });

@@ -1,5 +1,6 @@
 // Decides whether a revision is worse than an older one. The oracle judges each run by itself, so a flush that has only moved
 // is no finding.
+import { BUSY_LOOP } from '../engine/schedule.ts';
 import { isAcceptedCost } from '../oracle/accepted-costs.ts';
 import type { Finding } from '../oracle/finding.ts';
 import { groupOf, type Plan } from '../plan/plan.ts';
@@ -29,6 +30,11 @@ export function findingsOnlyIn(newer: readonly Finding[], older: readonly Findin
   return newer.filter((each) => !known.has(keyOf(each)));
 }
 
+/** A release cannot be fixed, so its busy loop must not end the comparison. Any other error is the simulation's. */
+function ignoreBusyLoop(error: unknown): undefined {
+  if (!(error instanceof Error && error.message.startsWith(BUSY_LOOP))) throw error;
+}
+
 function findingsOf({ violations, tolerated }: Outcome): Finding[] {
   return [...violations, ...tolerated];
 }
@@ -53,6 +59,8 @@ export class Comparison {
   readonly #regressions = new Map<string, Example[]>();
   /** The violations that only the newer revision had, but not with other latencies. They fail no run, and need a reader. */
   readonly #unconfirmed: string[] = [];
+  /** The plans in which the older revision has a busy loop. */
+  readonly #unfinished: string[] = [];
   /** The stories in which only the newer revision has a cost, or only the older one a violation. */
   readonly #counts = new Map<string, number>();
 
@@ -65,7 +73,11 @@ export class Comparison {
   /** Runs the outcome's plan on the older revision. Resolves with whether the outcome is worse. */
   async add(name: string, newer: Outcome): Promise<boolean> {
     const { plan } = newer.observations;
-    const older = await this.#runOlder(plan);
+    const older = await this.#runOlder(plan).catch(ignoreBusyLoop);
+    if (older === undefined) {
+      this.#unfinished.push(name);
+      return false;
+    }
     const costsOf = ({ tolerated }: Outcome) =>
       tolerated.filter((each) => isAcceptedCost(each.cause));
     this.#count(
@@ -138,6 +150,8 @@ export class Comparison {
       yield [`\n=== not in ${this.#revision}, but depends on latencies`, ...this.#unconfirmed].join(
         '\n',
       );
+    if (this.#unfinished.length > 0)
+      yield `\n=== not compared, because of a busy loop in ${this.#revision}: ${this.#unfinished.join(' ')}`;
     const counts = Array.from(this.#counts, ([label, count]) => `  ${label}: ${count}`).sort();
     yield [
       `\nstories that differ from ${this.#revision}:`,
