@@ -241,11 +241,19 @@ export class Conditions {
     return union([
       ...this.periodsOf('receiver fails', undefined, integration),
       ...this.periodsOf('receiver rejects', undefined, integration),
+      ...this.#hangs(integration),
       ...this.#serverOutages(),
       ...this.#rateLimitPeriods(integration),
       ...this.offDuty(integration),
       ...(isPhone(this.#plan, integration) ? this.#linePeriods(integration) : []),
     ]);
+  }
+
+  /** As in Alertmanager, the last request without a response is not retried before its flush times out. */
+  #hangs(integration: string): Interval[] {
+    const { flushMs, peerWaitMs } = this.#contract;
+    const periods = this.periodsOf('receiver hangs', undefined, integration);
+    return periods.map(([fromMs, toMs]) => [fromMs, toMs + flushMs + peerWaitMs]);
   }
 
   /** When an integration's step may be outside its time intervals, on any replica's clock. */

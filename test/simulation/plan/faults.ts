@@ -106,9 +106,9 @@ export const FAULTS: Generators<Fault, DisruptedCluster> = {
       isUnreachable: random.chance(0.2),
     },
   ],
-  'failing-integration': (random, { integrations }) => [
+  'failing-integration': (random, { integrations, has }) => [
     {
-      kind: 'receiver fails',
+      kind: has('hangs') ? 'receiver hangs' : 'receiver fails',
       ...outageWindow(random, 3 * MINUTE),
       integration: random.pick(integrations),
     },

@@ -43,10 +43,12 @@ const WORKLOAD = {
   'step-repeats': 0.3,
   incidents: 0.5,
   'route-edits': 0.4,
-  // These change a fault: a crash into a reboot, a partition into a cut-off, and a slow network into a slow process.
+  // These change a fault: a crash into a reboot, a partition into a cut-off, a slow network into a slow process, and an
+  // integration's errors into requests without a response.
   reboots: 0.3,
   'cut-offs': 0.3,
   throttling: 0.3,
+  hangs: 0.3,
   'lost-disks': 0.6,
   'late-disks': 0.3,
 } as const;

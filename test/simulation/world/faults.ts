@@ -16,8 +16,8 @@ export type Fault = { readonly atMs: number; readonly forMs: number } &
     | { readonly kind: 'throttling'; readonly replica?: number; readonly msPerKib: number }
     /** The wall clock is wrong. */
     | { readonly kind: 'clock'; readonly replica: number; readonly offsetMs: number }
-    /** The replica's requests neither reach a receiver nor get a response. */
-    | { readonly kind: 'receiver hangs'; readonly replica: number }
+    /** Requests neither reach a receiver nor get a response. */
+    | { readonly kind: 'receiver hangs'; readonly replica?: number; readonly integration?: string }
     /** Status 503, or the permanent error 400. Without `integration`, all integrations return it. */
     | {
         readonly kind: 'receiver fails' | 'receiver rejects';
