@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import bcrypt from 'bcryptjs';
@@ -67,4 +67,25 @@ it(
     expect(await read(owner, '/api/v2/alerts')).not.toContain('Forged');
   },
   2 * WAIT_MS,
+);
+
+it(
+  'admits a replica that restarts with an edited file, although nobody lists it',
+  async () => {
+    await using pair = new Cluster(CONFIG);
+    const storage = pair.storage('edited');
+    const first = await pair.start(tocsinProgram());
+    const second = await pair.start(tocsinProgram(), { storage });
+    // No API shows the key.
+    const hasKey = (): boolean =>
+      readFileSync(join(storage, 'tocsin/state.db')).includes('cluster-key');
+    await eventually(hasKey, 'the stored cluster key', WAIT_MS);
+    await pair.stop(second);
+
+    const config = `${CONFIG}\nglobal: { resolve_timeout: 6m }`;
+    const edited = await pair.start(tocsinProgram(), { storage, config });
+    await fire(first, 'Shared');
+    await shows(edited, '/api/v2/alerts', 'Shared');
+  },
+  4 * WAIT_MS,
 );
