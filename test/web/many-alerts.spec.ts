@@ -96,12 +96,15 @@ describe('20,000 alerts', () => {
       async () => (await page.locator('.state-toggle-active .count').innerText()) === '20,000',
       'all are counted',
     );
-    // index.html preloads the API request, so the server handles it while the scripts load.
-    const asked = await page.evaluate(() =>
-      performance
-        .getEntriesByType('resource')
-        .filter(({ name }) => name.endsWith('&limit=40&offset=0&alerts=1'))
-        .map((entry) => (entry as PerformanceResourceTiming).initiatorType),
+    // index.html preloads the API request, so the server handles it while the scripts load. Later ones are refreshes.
+    const asked = await page.evaluate(
+      (untilMs) =>
+        performance
+          .getEntriesByType('resource')
+          .filter(({ name }) => name.endsWith('&limit=40&offset=0&alerts=1'))
+          .filter(({ startTime }) => startTime < untilMs)
+          .map((entry) => (entry as PerformanceResourceTiming).initiatorType),
+      took,
     );
     expect(asked).toEqual(['link']);
     await page.close();
