@@ -9,6 +9,8 @@ import type { AcceleratedServer } from './accelerated-server.ts';
 
 /** The default of Alertmanager's Helm chart. */
 const VOLUME_MIB = 50;
+/** A jump is a pause. Before it notifies, a server then reads the waiting posts, and with a database its peers' messages. */
+const WAIT_AFTER_PAUSE_MS = 1600;
 /** The default would take 52 days to reach. */
 const DATABASE_HISTORY_MIB = 24;
 
@@ -46,13 +48,13 @@ export function volumeStores(directory: string): Stores {
       db.exec(`ALTER TABLE ${from} RENAME TO ${to}`);
       return Promise.resolve();
     },
-    advance: (server, ms) => server.advance(ms),
+    advance: async (server, ms) => {
+      await server.advance(ms);
+      await server.advance(WAIT_AFTER_PAUSE_MS);
+    },
     close: () => Promise.resolve(void execFileSync('umount', ['--lazy', memory])),
   };
 }
-
-/** A jump is a pause. A replica with a database then waits for its peers' messages before it notifies. */
-const WAIT_AFTER_PAUSE_MS = 1600;
 
 /** Shadows PostgreSQL's `now()`. */
 const ACCELERATED_NOW = `
@@ -88,8 +90,7 @@ export async function databaseStores(directory: string): Promise<Stores> {
     },
     advance: async (server, ms) => {
       if (isUp) await pool.query('UPDATE skipped SET ms = $1', [server.skippedMs + ms]);
-      await server.advance(ms);
-      await server.advance(WAIT_AFTER_PAUSE_MS);
+      await volume.advance(server, ms);
     },
     close: async () => {
       await pool.end();
