@@ -7,6 +7,7 @@
 // `upgrade` replaces the previous release with this build and rolls back, while incidents escalate and the receivers
 // fail twice. Without --from, it builds that release from Git history.
 // Alertmanager does not support a load balancer, so there the senders post to every replica.
+// Needs half a core. With less, posts and health checks time out, HAProxy removes every replica, and Prometheus drops its alerts.
 // Fails if Tocsin is late with an alert, loses one, a page or an acknowledgement, or sends any wrong notification with a fault in `HARMLESS_FAULTS`.
 import { randomUUID } from 'node:crypto';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
