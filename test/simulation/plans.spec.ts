@@ -25,7 +25,6 @@ describe('a saved plan', () => {
 
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
-    'alert-continues-an-incident-whose-end-is-postponed.json': 'early escalation',
     'alert-fires-again-just-before-its-peers-flush.json': 'duplicate',
     'backdated-alert-joins-a-postponed-flush.json': 'early escalation',
     'follower-pages-a-short-firing-and-reboots.json': 'lost',
