@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { FindingKind } from './oracle/finding.ts';
 import { generatePlan } from './plan/generate.ts';
+import { savedPlan, savedPlanNames } from './saved-plans.ts';
 import { failureOf, run, SEEDS } from './testing.ts';
 
 /** The seeds that show a fault of `plans/open/`, by transport. Each must have only that kind of violation. */
@@ -23,4 +24,9 @@ describe.each([
     const { violations } = await run(generatePlan(seed, { database }));
     expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([open]));
   });
+});
+
+// A race may need these latencies. plans.spec.ts has steady ones.
+it.each(savedPlanNames())('%s has no violation with random latencies', async (name) => {
+  expect((await run(savedPlan(name))).violations).toEqual([]);
 });

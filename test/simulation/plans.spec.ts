@@ -1,52 +1,59 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { MUTATIONS } from './mutations.ts';
 import { generatePlan } from './plan/generate.ts';
 import type { Plan } from './plan/plan.ts';
 import { decodePlan, encodePlan } from './plan/saved-plan.ts';
+import { savedPlan, savedPlanNames, savedSnapshot, snapshotNames, snapshotOf } from './saved-plans.ts';
 import { shrink } from './shrink.ts';
-import { run } from './testing.ts';
+import { run, runSteadily } from './testing.ts';
 
-const PLANS = new URL('plans/', import.meta.url);
+/** On a lagging host, these have a violation with the latencies of a steady run. The README has the causes. */
+const FAIL_IF_STEADY = [
+  'alert-fires-again-while-a-removed-group-waits',
+  'replicas-disagree-on-a-firing',
+];
 
-function savedPlan(path: string): Plan {
-  return decodePlan(readFileSync(new URL(path, PLANS), 'utf8'));
-}
-
+// extended-seeds.spec.ts also runs each with the random latencies that it was found with.
 describe('a saved plan', () => {
-  const files = readdirSync(PLANS).filter((name) => name.endsWith('.json'));
-
-  it.each(files)('%s has no violation', async (file) => {
-    const { violations, observations } = await run(savedPlan(file));
+  it.each(savedPlanNames())('%s has its recorded requests, and no violation', async (name) => {
+    const plan = savedPlan(name);
+    const steady = await runSteadily(plan);
+    const { violations } = FAIL_IF_STEADY.includes(name) ? await run(plan) : steady;
     expect(violations).toEqual([]);
-    expect(observations.deliveries).not.toEqual([]);
+    expect(steady.observations.deliveries).not.toEqual([]);
+    // If the change is intended, run `npm run snapshots`, and explain it in the commit message.
+    expect(snapshotOf(steady.observations)).toBe(savedSnapshot(name));
+  });
+
+  it('exists for every snapshot', () => {
+    expect(snapshotNames()).toEqual(savedPlanNames());
   });
 });
 
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
-    'alert-fires-again-just-before-its-peers-flush.json': 'duplicate',
-    'backdated-alert-joins-a-postponed-flush.json': 'early escalation',
-    'follower-pages-a-short-firing-and-reboots.json': 'lost',
-    'group-between-flushes-misses-a-turn.json': 'late',
-    'held-alert-is-resent-to-an-empty-replica.json': 'duplicate',
-    'restart-holds-the-end-of-a-muted-group.json': 'lost',
-    'resumed-replica-takes-a-turn-without-a-waiting-group.json': 'late',
-    'route-edit-during-a-hold.json': 'early escalation',
-    'slow-digest-is-missing-from-the-timeline.json': 'timeline denies a delivery',
-    'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
+    'alert-fires-again-just-before-its-peers-flush': 'duplicate',
+    'backdated-alert-joins-a-postponed-flush': 'early escalation',
+    'follower-pages-a-short-firing-and-reboots': 'lost',
+    'group-between-flushes-misses-a-turn': 'late',
+    'held-alert-is-resent-to-an-empty-replica': 'duplicate',
+    'restart-holds-the-end-of-a-muted-group': 'lost',
+    'resumed-replica-takes-a-turn-without-a-waiting-group': 'late',
+    'route-edit-during-a-hold': 'early escalation',
+    'slow-digest-is-missing-from-the-timeline': 'timeline denies a delivery',
+    'source-recovers-across-a-partition-with-skewed-clocks': 'lost',
   };
 
   // When one of these passes, move its plan to the regression tests.
-  it.each(readdirSync(new URL('open/', PLANS)))('%s has only its violations', async (file) => {
-    const { violations } = await run(savedPlan(`open/${file}`));
-    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[file]]));
+  it.each(savedPlanNames('open/'))('%s has only its violations', async (name) => {
+    const { violations } = await run(savedPlan(`open/${name}`));
+    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[name]]));
   });
 });
 
 describe('the oracle', () => {
   it.each(MUTATIONS)('reports $detectedAs if $name', async ({ name, overrides, detectedAs }) => {
-    const plan = savedPlan(`mutations/${name.replaceAll(/[^a-z]+/g, '-')}.json`);
+    const plan = savedPlan(`mutations/${name.replaceAll(/[^a-z]+/g, '-')}`);
     expect((await run(plan)).violations).toEqual([]);
     const { violations } = await run(plan, overrides);
     expect(violations.map(({ kind }) => kind)).toContain(detectedAs);

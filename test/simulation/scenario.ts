@@ -38,6 +38,11 @@ export interface RunOptions {
   readonly overrides?: Overrides;
   /** Adds the replicas' debug logs to the timeline. */
   readonly verbose?: boolean;
+  /**
+   * Healthy disks, databases and links between replicas take no time, and random numbers depend only on the time. One commit or
+   * message more or less then moves no request.
+   */
+  readonly isSteady?: boolean;
 }
 
 export interface Outcome {
@@ -52,7 +57,7 @@ export interface Outcome {
 export async function simulate(
   plan: Plan,
   { hash, configurations }: Shared,
-  { overrides = NO_OVERRIDES, verbose = false }: RunOptions = {},
+  { overrides = NO_OVERRIDES, verbose = false, isSteady = false }: RunOptions = {},
 ): Promise<Outcome> {
   const reloadAtMs = plan.routeEdit?.reloadAtMs;
   const configured = {
@@ -68,7 +73,7 @@ export async function simulate(
       extensionsText(configured, isRolledOut),
     );
   const random = new SeededRandom(plan.seed);
-  const testbed = new Testbed({ plan, random, hash, load, overrides, verbose, keepsHistory: true });
+  const testbed = new Testbed({ plan, random, hash, load, overrides, verbose, isSteady, keepsHistory: true });
   const senders = new Senders(plan, testbed);
   const user = new User(plan, testbed);
   const orchestrator = new Orchestrator(plan, testbed, () => load(true));

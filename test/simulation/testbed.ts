@@ -1,4 +1,7 @@
-import { MemoryNetwork } from '../../src/cluster/gossip/transport/testing/memory-network.ts';
+import {
+  type LinkConditions,
+  MemoryNetwork,
+} from '../../src/cluster/gossip/transport/testing/memory-network.ts';
 import type { LoadedConfig } from '../../src/config/config-source.ts';
 import type { HistoryStore } from '../../src/history/history-store.ts';
 import { memoryHistory } from '../../src/history/memory-history.ts';
@@ -11,6 +14,7 @@ import {
 import { MachineClock } from './engine/machine-clock.ts';
 import { Schedule } from './engine/schedule.ts';
 import type { SeededRandom } from './engine/seeded-random.ts';
+import { SteadyRandom } from './engine/steady-random.ts';
 import type { Plan } from './plan/plan.ts';
 import type { Overrides } from './mutations.ts';
 import { numberOf } from './replica/membership.ts';
@@ -30,6 +34,8 @@ export interface TestbedOptions {
   readonly verbose: boolean;
   /** Otherwise the replicas discard their history. */
   readonly keepsHistory?: boolean;
+  /** See `RunOptions.isSteady`. */
+  readonly isSteady?: boolean;
 }
 
 /** The replicas, their network, database and receivers, and the fault injector. */
@@ -40,10 +46,14 @@ export class Testbed {
   readonly replicas: readonly Replica[];
   readonly faults: FaultRunner;
   readonly #plan: Plan;
+  readonly #isSteady: boolean;
 
-  constructor({ plan, random, hash, load, overrides, verbose, keepsHistory }: TestbedOptions) {
+  constructor(options: TestbedOptions) {
+    const { plan, hash, load, overrides, verbose, keepsHistory, isSteady = false } = options;
     const { schedule, timeline } = this;
+    const random = isSteady ? new SteadyRandom(schedule, plan.seed) : options.random;
     this.#plan = plan;
+    this.#isSteady = isSteady;
     const network = new MemoryNetwork({
       clock: new MachineClock(schedule),
       random: random.fork('network'),
@@ -74,6 +84,7 @@ export class Testbed {
       hash,
       overrides,
       verbose,
+      isSteady,
       historyOf: keepsHistory === true ? this.#histories(database, overrides) : () => undefined,
     };
     this.replicas = Array.from(
@@ -84,7 +95,7 @@ export class Testbed {
       const sender = numberOf(from);
       const receiver = numberOf(to);
       timeline.count(Math.floor(schedule.nowMs * 1000) + 10 * sender + receiver);
-      return this.faults.link(sender, receiver);
+      return this.#link(sender, receiver);
     };
   }
 
@@ -93,6 +104,12 @@ export class Testbed {
     for (const fault of this.#plan.faults.flatMap(withParts)) this.faults.plan(fault);
     for (const replica of this.replicas)
       this.schedule.after(replica.number * 10, () => replica.start());
+  }
+
+  #link(from: number, to: number): LinkConditions {
+    const link = this.faults.link(from, to);
+    const isInstant = this.#isSteady && !this.faults.has('network is slow', from);
+    return isInstant ? { ...link, delayMs: [0, 0] } : link;
   }
 
   /** With gossip, a history lasts as long as its disk. With a database, all replicas share one. */
@@ -110,15 +127,15 @@ export class Testbed {
   #shareDatabase(database: MemoryDatabase, random: SeededRandom): DatabaseEnvironment {
     const latency = random.fork('way to the database');
     return {
-      http: new HttpNetwork(this.schedule, random.fork('http'), (from, to) =>
-        this.faults.link(from, to),
-      ),
+      http: new HttpNetwork(this.schedule, random.fork('http'), (from, to) => this.#link(from, to)),
       connect: (replica, clock) =>
         new MemoryConnection(database, {
           clock,
           delayMs: () => {
             const slowestMs = this.faults.databaseMs(replica);
-            return slowestMs === Infinity ? Infinity : latency.between(0.2, slowestMs);
+            if (slowestMs === Infinity) return Infinity;
+            const isInstant = this.#isSteady && !this.faults.has('database is slow', replica);
+            return isInstant ? 0 : latency.between(0.2, slowestMs);
           },
           refusal: () =>
             this.faults.has('database is down', replica) ? 'connection refused' : undefined,

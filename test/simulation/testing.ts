@@ -19,6 +19,11 @@ export function run(plan: Plan, overrides?: Overrides): Promise<Outcome> {
   return simulate(plan, shared, overrides && { overrides });
 }
 
+/** See `RunOptions.isSteady`. */
+export function runSteadily(plan: Plan): Promise<Outcome> {
+  return simulate(plan, shared, { isSteady: true });
+}
+
 /** The violations of a seed and their reduced plan; empty if it has none. */
 export async function failureOf(seed: number, database: boolean): Promise<string> {
   const outcome = await run(generatePlan(seed, { database }));

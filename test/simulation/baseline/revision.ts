@@ -13,7 +13,9 @@ const SIMULATION = join(import.meta.dirname, '..');
 const ADAPTERS = ['replica', 'clients/api.ts', 'mutations.ts'];
 
 /** Runs plans on the server of a Git revision, with the senders, receivers, faults and oracle of the working tree. */
-export async function revisionRunner(revision: string): Promise<Runner> {
+export async function revisionRunner(revision: string,
+  options: Pick<Scenario.RunOptions, 'isSteady'> = {},
+): Promise<Runner> {
   const commit = resolveCommit(revision);
   const directory = mkdtempSync(join(tmpdir(), 'tocsin-simulation-'));
   // The server imports some modules on demand, so the tree must outlive this import.
@@ -27,5 +29,5 @@ export async function revisionRunner(revision: string): Promise<Runner> {
   const { href } = pathToFileURL(join(simulation, 'scenario.ts'));
   const { createShared, simulate } = (await import(href)) as typeof Scenario;
   const shared = await createShared();
-  return (plan) => simulate(plan, shared);
+  return (plan) => simulate(plan, shared, options);
 }

@@ -9,13 +9,13 @@ export class SeededRandom extends TestRandom {
   #b: number;
   #c: number;
   #d: number;
-  readonly #seed: number;
+  protected readonly seed: number;
 
   constructor(seed: number, stream = '') {
     super();
     let state = seed >>> 0;
     for (const character of stream) state = Math.imul(state ^ character.charCodeAt(0), 0x01000193);
-    this.#seed = state;
+    this.seed = state;
     const fill = (): number => {
       state = (state + 0x9e3779b9) | 0;
       let z = state ^ (state >>> 16);
@@ -29,7 +29,12 @@ export class SeededRandom extends TestRandom {
 
   /** An independent stream. Its name is part of the seed: renaming it changes every run. */
   fork(stream: string): SeededRandom {
-    return new SeededRandom(this.#seed, stream);
+    return new SeededRandom(this.seed, stream);
+  }
+
+  /** The stream for one of several users. Only a steady run gives each its own, because a saved plan can depend on its draws. */
+  streamOf(_user: string): SeededRandom {
+    return this;
   }
 
   #word(): number {

@@ -31,6 +31,7 @@ export interface Environment {
   readonly hash: AlertHash;
   readonly overrides: Overrides;
   readonly verbose: boolean;
+  readonly isSteady: boolean;
   readonly network: MemoryNetwork;
   /** The history store of a process on this disk. Undefined discards the history. */
   readonly historyOf: (disk: MemoryDisk, clock: MachineClock) => HistoryStore | undefined;
@@ -88,7 +89,7 @@ export class Replica {
   }
 
   start(): void {
-    const { schedule, timeline, overrides, pager, hash, verbose } = this.#environment;
+    const { schedule, timeline, overrides, pager, hash, verbose, isSteady } = this.#environment;
     if (!overrides.keepsDisk) this.#disk = new MemoryDisk();
     const clock = new MachineClock(schedule, this.#offsetMs);
     clock.msPerKib = this.#msPerKib;
@@ -108,6 +109,7 @@ export class Replica {
       observer: (action, details) => timeline.add(this.name, action, details),
       overrides,
       verbose,
+      isSteady,
       ...(this.#environment.shared === undefined
         ? { cluster: this.#membership(clock), database: undefined }
         : { cluster: undefined, database: this.#database(clock, this.#environment.shared) }),

@@ -143,13 +143,14 @@ export class Pager {
       (each) => affects(each, sender.replica) && affectsIntegration(each, integration),
     );
     const kinds = new Set(faults.map(({ kind }) => kind));
-    const slowMs = kinds.has('receiver is slow') ? this.#random.between(1000, 25_000) : 0;
+    const random = this.#random.streamOf(`${integration} ${notification.groupKey}`);
+    const slowMs = kinds.has('receiver is slow') ? random.between(1000, 25_000) : 0;
     const callId = isPhone
       ? Buffer.from(this.#random.bytes(12)).toString('hex').slice(1)
       : undefined;
     // Half of the calls during an outage are accepted, and then do not ring.
     const isDown = kinds.has('receiver fails');
-    if (isDown && isPhone && this.#random.chance(0.5)) kinds.delete('receiver fails');
+    if (isDown && isPhone && random.chance(0.5)) kinds.delete('receiver fails');
     const isUnreachable = faults.some((each) => 'isUnreachable' in each && each.isUnreachable);
     const request: Request = {
       attempts,
@@ -159,9 +160,9 @@ export class Pager {
       callId,
       receiverData,
     };
-    const requestMs = this.#random.between(2, 60);
+    const requestMs = random.between(2, 60);
     const { maxResponseMs = DEFAULT_MAX_RESPONSE_MS } = this.#settings;
-    const responseMs = this.#random.between(2, maxResponseMs) + slowMs;
+    const responseMs = random.between(2, maxResponseMs) + slowMs;
     this.#emit('request', attempts);
     if (kinds.has('receiver hangs')) return this.#respond(request, sender, Infinity, signal);
     this.#schedule.after(requestMs, () => {
