@@ -2,7 +2,7 @@ import { EPOCH_MS } from './engine/machine-clock.ts';
 import type { Interval } from './intervals.ts';
 import { INHIBITING_ALERT_NAME, METRIC_ALERT_NAME } from './plan/alerts.ts';
 import { groupsByCluster, INCIDENT_ALERT_NAME } from './plan/incidents.ts';
-import type { Plan, Settings } from './plan/plan.ts';
+import type { Edit, Plan, Settings } from './plan/plan.ts';
 
 export const SOURCE_NAME = 'events';
 export const HEARTBEAT_ID = 'Watchdog/h0/i0';
@@ -10,8 +10,14 @@ export const HEARTBEAT_MISSING_ID = 'ExpectedAlertMissing/h0/i0';
 export const HEARTBEAT_TIMEOUT_MS = 60_000;
 export const CALL_INTERVAL_MS = 10_000;
 
-/** Integration 0 is a chat, which gets digests; integration 1 is a webhook, which does not. */
+/**
+ * Integration 0 is a chat, which gets digests; integration 1 is a webhook or an email address, which does not. They keep their
+ * names when an edit moves them.
+ */
 const TEAM_INTEGRATIONS = ['team/0', 'team/1'] as const;
+export const EMAIL_INTEGRATION = TEAM_INTEGRATIONS[1];
+/** The webhook that a `prepend` edit adds. */
+export const ADDED_INTEGRATION = 'team/2';
 /** The receiver of the routes with `continue` has no escalation. Its first integration can be an SMS gateway. */
 const AUDIT_INTEGRATION = 'audit/0';
 const SMS_SIBLING = 'audit/1';
@@ -58,6 +64,10 @@ export function isPhone(plan: Plan, integration: string): boolean {
   return (
     plan.settings.escalation?.by === 'calls' && escalationIntegrations(plan).includes(integration)
   );
+}
+
+export function isEmail({ settings }: Configured, integration: string): boolean {
+  return integration === EMAIL_INTEGRATION && settings.mailServer !== undefined;
 }
 
 /** Only a chat or a phone gets digests. */
@@ -112,13 +122,10 @@ export function resolvesWhenMuted(plan: Plan, integration: string): boolean {
   );
 }
 
-/** The main file before or after the route edit, as JSON, which is valid YAML. */
-export function configText(plan: Plan, isEdited: boolean): string {
-  const { settings, routeEdit } = plan;
-  const webhook = (integration: string) => ({
-    url: `http://${integration}`,
-    send_resolved: sendsResolved(plan, integration),
-  });
+/** The main file with the edits that `has` accepts, as JSON, which is valid YAML. */
+export function configText(plan: Plan, has: (edit: Edit) => boolean): string {
+  const { settings, routeEdit, receiverEdit } = plan;
+  const isEdited = routeEdit !== undefined && has(routeEdit);
   const incidents = {
     matchers: [
       `alertname="${INCIDENT_ALERT_NAME}"`,
@@ -126,14 +133,6 @@ export function configText(plan: Plan, isEdited: boolean): string {
     ],
     group_by: ['alertname', ...(groupsByCluster(routeEdit, isEdited) ? ['cluster'] : [])],
   };
-  const team = reportsMissed(plan, TEAM_INTEGRATIONS[1])
-    ? {
-        slack_configs: [
-          { api_url: 'http://team/0', send_resolved: true },
-          { api_url: 'http://team/1' },
-        ],
-      }
-    : { webhook_configs: TEAM_INTEGRATIONS.map(webhook) };
   const metrics = {
     matchers: [`alertname="${METRIC_ALERT_NAME}"`],
     mute_time_intervals: ['quiet'],
@@ -169,13 +168,43 @@ export function configText(plan: Plan, isEdited: boolean): string {
     ],
     receivers: [
       { name: 'discard' },
-      { name: 'team', ...team },
+      {
+        name: 'team',
+        ...teamLists(plan, receiverEdit && has(receiverEdit) ? receiverEdit : undefined),
+      },
       ...['ops', 'phone', 'lead', 'audit'].map((name) => ({
         name,
-        webhook_configs: minIntervalMs(plan, `${name}/0`) > 0 ? [] : [webhook(`${name}/0`)],
+        webhook_configs: minIntervalMs(plan, `${name}/0`) > 0 ? [] : [webhookOf(plan, `${name}/0`)],
       })),
     ],
   });
+}
+
+function webhookOf(plan: Plan, integration: string): object {
+  return { url: `http://${integration}`, send_resolved: sendsResolved(plan, integration) };
+}
+
+function teamLists(plan: Plan, edit: Plan['receiverEdit']): object {
+  const original = TEAM_INTEGRATIONS.filter((each) => !isEmail(plan, each));
+  const edited = { swap: original.toReversed(), prepend: [ADDED_INTEGRATION, ...original] };
+  const listed = edit === undefined ? original : edited[edit.kind];
+  const resolved = (integration: string): object =>
+    reportsMissed(plan, integration) ? {} : { send_resolved: sendsResolved(plan, integration) };
+  if (reportsMissed(plan, TEAM_INTEGRATIONS[1]) && plan.settings.mailServer === undefined)
+    return {
+      slack_configs: listed.map((each) => ({ api_url: `http://${each}`, ...resolved(each) })),
+    };
+  const email = {
+    to: 'team@example.org',
+    from: 'tocsin@example.org',
+    smarthost: 'mail.example.org:25',
+    require_tls: false,
+    ...resolved(EMAIL_INTEGRATION),
+  };
+  return {
+    webhook_configs: listed.map((each) => webhookOf(plan, each)),
+    ...(plan.settings.mailServer && { email_configs: [email] }),
+  };
 }
 
 function timeIntervals(name: string, interval: Interval | undefined): object[] {

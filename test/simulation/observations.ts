@@ -68,9 +68,13 @@ export interface ReceiverRequest {
   /** The number in the timeline. */
   readonly number: number;
   readonly integration: string;
+  /** Where the sender's configuration listed the integration, such as `team/1` or `team/email`. By default, its name. */
+  readonly position?: string;
   readonly groupKey: string;
   readonly replica: number;
   readonly idempotencyKey?: string | undefined;
+  /** When an email was written. It then waited for a connection. */
+  readonly queuedMs?: number | undefined;
   /** When the replica began the request, if that is before `atMs`. */
   readonly beganMs?: number;
   readonly atMs: number;

@@ -59,21 +59,28 @@ export async function simulate(
   { hash, configurations }: Shared,
   { overrides = NO_OVERRIDES, verbose = false, isSteady = false }: RunOptions = {},
 ): Promise<Outcome> {
-  const reloadAtMs = plan.routeEdit?.reloadAtMs;
   const configured = {
     ...plan,
     settings: { ...plan.settings, ...overrides.settings(plan.settings) },
   };
   const load = (isRolledOut = false): LoadedConfig =>
     configurations.load(
-      configText(
-        configured,
+      configText(configured, ({ reloadAtMs }) =>
         reloadAtMs === undefined ? isRolledOut : testbed.schedule.nowMs >= reloadAtMs,
       ),
       extensionsText(configured, isRolledOut),
     );
   const random = new SeededRandom(plan.seed);
-  const testbed = new Testbed({ plan, random, hash, load, overrides, verbose, isSteady, keepsHistory: true });
+  const testbed = new Testbed({
+    plan,
+    random,
+    hash,
+    load,
+    overrides,
+    verbose,
+    isSteady,
+    keepsHistory: true,
+  });
   const senders = new Senders(plan, testbed);
   const user = new User(plan, testbed);
   const orchestrator = new Orchestrator(plan, testbed, () => load(true));
@@ -155,6 +162,8 @@ function requestOf(attempt: Attempt): ReceiverRequest {
     groupKey,
     idempotencyKey,
     replica: sender.replica,
+    position: attempt.position,
+    queuedMs: attempt.queuedMs,
     beganMs: attempt.beganMs,
     atMs,
     closedMs,

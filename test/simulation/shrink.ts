@@ -19,6 +19,7 @@ const SETTINGS = [
   'acknowledgeForMs',
   'stepMuteInterval',
   'stepRepeatMs',
+  'mailServer',
   'leavesResolvedUnset',
   'omitsResolved',
   'editsMessages',
@@ -131,6 +132,7 @@ function simplifications(): Edit[] {
   });
   return [
     (plan) => withoutKey(plan, 'routeEdit'),
+    (plan) => withoutKey(plan, 'receiverEdit'),
     (plan) => ({
       ...plan,
       disruptions: plan.disruptions.map((each) => withoutKey(each, 'losesDisk')),

@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,7 +13,8 @@ const SIMULATION = join(import.meta.dirname, '..');
 const ADAPTERS = ['replica', 'clients/api.ts', 'mutations.ts'];
 
 /** Runs plans on the server of a Git revision, with the senders, receivers, faults and oracle of the working tree. */
-export async function revisionRunner(revision: string,
+export async function revisionRunner(
+  revision: string,
   options: Pick<Scenario.RunOptions, 'isSteady'> = {},
 ): Promise<Runner> {
   const commit = resolveCommit(revision);
@@ -22,9 +23,11 @@ export async function revisionRunner(revision: string,
   process.once('exit', () => rmSync(directory, { recursive: true }));
   extractTree(commit, directory);
   const simulation = join(directory, 'test/simulation');
+  // COMPAT(0.14.0): its adapters have no email, so it runs with those of the working tree.
+  const own = existsSync(join(simulation, 'replica/mail.ts')) ? ADAPTERS : [];
   cpSync(SIMULATION, simulation, {
     recursive: true,
-    filter: (path) => !ADAPTERS.includes(relative(SIMULATION, path)),
+    filter: (path) => !own.includes(relative(SIMULATION, path)),
   });
   const { href } = pathToFileURL(join(simulation, 'scenario.ts'));
   const { createShared, simulate } = (await import(href)) as typeof Scenario;

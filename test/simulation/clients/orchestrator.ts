@@ -6,7 +6,7 @@ import { isReady } from './api.ts';
 import type { Downtime } from '../observations.ts';
 import { partitionsOf, unsavedPeriods } from '../oracle/fault-periods.ts';
 import { RELOAD_SPACING_MS } from '../plan/incidents.ts';
-import type { Plan, Disruption } from '../plan/plan.ts';
+import { type Disruption, type Plan, reloadsOf } from '../plan/plan.ts';
 
 const READINESS_PROBE_MS = 500;
 
@@ -25,8 +25,7 @@ export class Orchestrator {
 
   async run(): Promise<void> {
     const { schedule, replicas } = this.#testbed;
-    const reloadAtMs = this.#plan.routeEdit?.reloadAtMs;
-    if (reloadAtMs !== undefined)
+    for (const reloadAtMs of reloadsOf(this.#plan))
       for (const replica of replicas) schedule.at(reloadAtMs, () => void this.#reload(replica));
     for (const disruption of this.#plan.disruptions) {
       await schedule.sleep(disruption.atMs - schedule.nowMs);

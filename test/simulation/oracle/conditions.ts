@@ -1,4 +1,10 @@
-import { CALL_INTERVAL_MS, getsDigests, isPhone, stepOptionsOf } from '../configuration.ts';
+import {
+  CALL_INTERVAL_MS,
+  getsDigests,
+  isEmail,
+  isPhone,
+  stepOptionsOf,
+} from '../configuration.ts';
 import {
   containing,
   type Interval,
@@ -10,9 +16,16 @@ import {
 } from '../intervals.ts';
 import type { Call, Delivery, Downtime, Observations, Post } from '../observations.ts';
 import { RELOAD_SPACING_MS } from '../plan/incidents.ts';
-import { type Plan, RESENDS_PER_LIFETIME, restartsOf } from '../plan/plan.ts';
+import { type Edit, type Plan, RESENDS_PER_LIFETIME, restartsOf } from '../plan/plan.ts';
 import { MINUTE } from '../plan/time.ts';
-import { affects, affectsIntegration, type CutOff, type Fault, loses } from '../world/faults.ts';
+import {
+  affects,
+  affectsIntegration,
+  type CutOff,
+  type Fault,
+  loses,
+  SMTP_TIMEOUT_MS,
+} from '../world/faults.ts';
 import { type Contract, SLACK_MS } from './contract.ts';
 import {
   allFaultPeriods,
@@ -38,6 +51,8 @@ export class Conditions {
   readonly partitions: readonly Partition[];
   /** From when the first replica may have the edited route until all have it. */
   readonly routeEdit: Interval | undefined;
+  /** Likewise for the edited receiver. */
+  readonly receiverEdit: Interval | undefined;
   readonly #plan: Plan;
   readonly #downtimes: readonly Downtime[];
   readonly #calls: readonly Call[];
@@ -53,14 +68,16 @@ export class Conditions {
     this.#contract = contract;
     this.partitions = partitionsOf(plan, downtimes);
     this.#partitioned = union(this.partitions.map(({ during }) => during));
-    this.routeEdit = routeEditOf(plan, downtimes);
+    this.routeEdit = periodOf(plan.routeEdit, plan, downtimes);
+    this.receiverEdit = periodOf(plan.receiverEdit, plan, downtimes);
   }
 
   /**
    * When the flush of a delivery began at the earliest. The peer wait applies only during a fault, and to a group
    * that takes over from one that a route edit has removed. A starting replica's first flush also waits to settle.
    */
-  earliestFlushMs({ replica, atMs }: Delivery): number {
+  earliestFlushMs({ replica, queuedMs, atMs: deliveredMs }: Delivery): number {
+    const atMs = queuedMs ?? deliveredMs;
     const { peerWaitMs, peerSkewMs } = this.#contract;
     const stalenessMs = peerWaitMs + SLACK_MS;
     const recently: Interval = [atMs - stalenessMs, atMs];
@@ -244,16 +261,18 @@ export class Conditions {
       ...this.#hangs(integration),
       ...this.#serverOutages(),
       ...this.#rateLimitPeriods(integration),
+      ...(isEmail(this.#plan, integration) ? this.#contract.mailBacklogs : []),
       ...this.offDuty(integration),
       ...(isPhone(this.#plan, integration) ? this.#linePeriods(integration) : []),
     ]);
   }
 
-  /** As in Alertmanager, the last request without a response is not retried before its flush times out. */
+  /** As in Alertmanager, the last request without a response is not retried before its flush times out. An email outlasts that. */
   #hangs(integration: string): Interval[] {
     const { flushMs, peerWaitMs } = this.#contract;
     const periods = this.periodsOf('receiver hangs', undefined, integration);
-    return periods.map(([fromMs, toMs]) => [fromMs, toMs + flushMs + peerWaitMs]);
+    const timeoutMs = isEmail(this.#plan, integration) ? SMTP_TIMEOUT_MS : flushMs + peerWaitMs;
+    return periods.map(([fromMs, toMs]) => [fromMs, toMs + timeoutMs]);
   }
 
   /** When an integration's step may be outside its time intervals, on any replica's clock. */
@@ -309,12 +328,13 @@ export class Conditions {
   }
 }
 
-function routeEditOf(
-  { routeEdit, replicas }: Plan,
+function periodOf(
+  edit: Edit | undefined,
+  { replicas }: Plan,
   downtimes: readonly Downtime[],
 ): Interval | undefined {
-  if (routeEdit === undefined) return undefined;
-  const { reloadAtMs } = routeEdit;
+  if (edit === undefined) return undefined;
+  const { reloadAtMs } = edit;
   if (reloadAtMs !== undefined) return [reloadAtMs, reloadAtMs + replicas * RELOAD_SPACING_MS];
   const rollout = downtimes.filter(({ kind }) => kind === 'rollout');
   return [rollout[0]?.fromMs ?? Infinity, rollout[replicas - 1]?.toMs ?? Infinity];

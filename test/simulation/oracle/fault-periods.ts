@@ -1,6 +1,7 @@
 // When the injected faults affect the replicas. The durations follow from Alertmanager's flags, which keep their defaults.
-import { type Interval, overlaps, overlapsAny } from '../intervals.ts';
-import type { Downtime } from '../observations.ts';
+import { isEmail } from '../configuration.ts';
+import { type Interval, overlaps, overlapsAny, union } from '../intervals.ts';
+import type { Downtime, Observations } from '../observations.ts';
 import type { Plan } from '../plan/plan.ts';
 import { affects, type Fault, withParts } from '../world/faults.ts';
 
@@ -18,6 +19,9 @@ export const SETTLE_MS = 10_000;
 const STARTUP_MS = 500;
 /** After a storage fault, changes are saved within this time; see `src/state/README.md`. */
 const WRITE_RETRY_MS = 15_000;
+
+/** The time between two emails that still belong to one backlog. */
+const RECONNECT_SMTP_MS = 500;
 
 /** A period in which a replica may lack what another one knows. */
 export interface Partition {
@@ -117,4 +121,21 @@ export function allFaultPeriods(plan: Plan, downtimes: readonly Downtime[]): Int
         return [fault.atMs, Math.max(fault.atMs + fault.forMs, ...ends)];
       }),
   ];
+}
+
+/** The periods in which a replica's emails follow each other without a pause, and reach the mail server's connection limit. */
+export function mailBacklogsOf({ plan, deliveries, rejections }: Observations): Interval[] {
+  const { maxConnections } = plan.settings.mailServer ?? {};
+  if (maxConnections === undefined) return [];
+  const emails = [...deliveries, ...rejections].filter((each) => isEmail(plan, each.integration));
+  return [...Map.groupBy(emails, ({ replica }) => replica).values()].flatMap((own) => {
+    const sends = own.map(({ atMs, beganMs = atMs, closedMs = atMs }): Interval => [
+      beganMs,
+      closedMs,
+    ]);
+    const full = sends.filter(
+      ([atMs]) => sends.filter((each) => overlaps(each, [atMs, atMs])).length >= maxConnections,
+    );
+    return union(sends, RECONNECT_SMTP_MS).filter((each) => overlapsAny(each, full));
+  });
 }

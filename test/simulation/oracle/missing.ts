@@ -1,5 +1,6 @@
 // Lost and late notifications of firing alerts. Several faults only postpone their deadlines.
 import {
+  ADDED_INTEGRATION,
   escalationIntegrations,
   isPhone,
   minIntervalMs,
@@ -42,6 +43,7 @@ export function checkMissing(evidence: Evidence): Finding[] {
       ...missingContested(evidence, alert, integration),
       ...missingRepeats(evidence, alert, integration),
     ]),
+    ...missingAtAdded(evidence, alert),
     ...missingEscalations(evidence, alert),
     ...escalationIntegrations(plan).flatMap((each) => missingStepRepeats(evidence, alert, each)),
   ]);
@@ -50,6 +52,15 @@ export function checkMissing(evidence: Evidence): Finding[] {
 /** When an alert is certainly firing, unmuted and known to a replica that can send it. */
 export function unmuted({ notifiable, muted }: AlertHistory): Interval[] {
   return notifiable.flatMap((period) => without(period, muted.possibly));
+}
+
+/** An integration that an edit adds is notified of the alerts that are firing already. */
+function missingAtAdded(evidence: Evidence, alert: AlertHistory): Finding[] {
+  const { plan, conditions } = evidence;
+  if (plan.receiverEdit?.kind !== 'prepend') return [];
+  const [, addedMs = Infinity] = conditions.receiverEdit ?? [];
+  const due = within(certainlyOpen(alert), [addedMs, Infinity]);
+  return missingFiring(evidence, alert, ADDED_INTEGRATION, due);
 }
 
 function missingFiring(

@@ -13,6 +13,8 @@ import { checkEarlySteps } from './early-steps.ts';
 import { checkFalseNotifications } from './false-notifications.ts';
 import type { Finding, FindingKind } from './finding.ts';
 import { checkLateSteps } from './late-steps.ts';
+import { checkLeftovers } from './leftovers.ts';
+import { checkMail } from './mail.ts';
 import { checkMissing } from './missing.ts';
 import { checkPages } from './pages.ts';
 import { checkResolutions } from './resolutions.ts';
@@ -30,6 +32,7 @@ const TRANSIENT: readonly FindingKind[] = [
   'muted',
   'unwanted resolution',
   'duplicate',
+  'leftover alert',
   'new idempotency key',
   'acknowledgement rejected',
   'missing retry',
@@ -52,6 +55,8 @@ export function judge(observations: Observations, timelines?: TimelineReading): 
     checkPages,
     checkResolutions,
     checkRetries,
+    checkMail,
+    checkLeftovers,
     checkEarlyNotifications,
     checkLateSteps,
     checkEarlySteps,

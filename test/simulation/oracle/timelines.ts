@@ -72,7 +72,7 @@ function falseClaims(timeline: Timeline, deliveries: readonly Delivery[]): Findi
     if (kind !== 'sent') return [];
     const { length } = deliveries.filter(
       (each) =>
-        each.integration === integrationOf(event) &&
+        (each.position ?? each.integration) === integrationOf(event) &&
         each[status].includes(id) &&
         each.respondedMs !== undefined &&
         covers(event, each.respondedMs, each.respondedMs),
@@ -102,7 +102,7 @@ function falseFailure(
  * timeline reports a gap. No gap excuses a state that rules the delivery out.
  */
 function denial(
-  { integration, number, atMs, respondedMs }: Delivery,
+  { integration, position = integration, number, atMs, respondedMs }: Delivery,
   id: string,
   status: Status,
   timelines: readonly Timeline[],
@@ -126,14 +126,14 @@ function denial(
       (event) =>
         event.kind === kind &&
         event.status === status &&
-        integrationOf(event) === integration &&
+        integrationOf(event) === position &&
         covers(event, fromMs, toMs),
     ),
   );
   const timeline = listing ?? candidates.find((each) => hasGapAt(each, atMs));
   if (timeline === undefined) return finding(`has no ${kind} event`);
   const { state = 'missing' } =
-    integrationsOf(timeline).find((each) => integrationOf(each) === integration) ?? {};
+    integrationsOf(timeline).find((each) => integrationOf(each) === position) ?? {};
   const isOpen = state === 'unknown' || (state === 'missing' && listing === undefined);
   const isConsistent =
     state === 'sent' || (isOpen && (kind === 'unknown' || listing === undefined));
@@ -232,15 +232,17 @@ function integrationsOf({ receivers }: Timeline): (IntegrationDelivery & Recipie
   );
 }
 
-/** The pager's name for it. The steps of an escalation share the name of their team's receiver. */
+/** Its `position` for the pager. The steps of an escalation share the name of their team's receiver. */
 function integrationOf({
   receiver,
   via,
   person,
   method,
+  integration,
   index,
-}: Partial<Recipient> & Pick<TimelineEvent, 'index'>): string {
-  return `${person === undefined ? (via ?? receiver) : `${person}/${method}`}/${index}`;
+}: Partial<Recipient> & Pick<TimelineEvent, 'integration' | 'index'>): string {
+  const owner = person === undefined ? (via ?? receiver) : `${person}/${method}`;
+  return `${owner}/${integration === 'email' ? integration : index}`;
 }
 
 function virtualMs(timestamp: string): number {

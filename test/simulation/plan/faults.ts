@@ -11,6 +11,7 @@ export interface Cluster {
   readonly hasOneFault: boolean;
   readonly database: boolean;
   readonly has: (feature: Feature) => boolean;
+  /** Those that may fail alone. One that is listed several times is more likely to. */
   readonly integrations: readonly string[];
 }
 
@@ -26,7 +27,11 @@ export const DISRUPTIONS: Generators<Disruption, Cluster> = {
       atMs: random.between(30 * SECOND, ACTIVE_MS),
       replica: anyReplica(random, cluster),
       downMs: random.between(SECOND, 90 * SECOND),
-      losesDisk: random.chance(0.5) && cluster.has('lost-disks'),
+      // A reboot with the senders that also loses the disk is two faults: it can lose every copy of an alert.
+      losesDisk:
+        random.chance(0.5) &&
+        cluster.has('lost-disks') &&
+        !(cluster.hasOneFault && cluster.has('reboots')),
     })),
   'request-crashes': (random, { hasOneFault, has }) =>
     Array.from({ length: hasOneFault ? 1 : 3 }, () => ({

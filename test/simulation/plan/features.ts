@@ -11,10 +11,14 @@ const WORKLOAD = {
   'short-intervals': 0.1,
   'no-resolved': 0.3,
   'unset-resolved': 0.5,
+  email: 0.4,
+  'email-defaults': 0.7,
+  'connection-limit': 0.4,
   'edited-messages': 0.4,
   vmalert: 0.15,
   'script-sender': 0.15,
   'sender-restarts': 0.15,
+  maintenance: 0.15,
   'balanced-prometheus': 0.4,
   'second-prometheus': 0.2,
   'skewed-sender': 0.15,
@@ -43,6 +47,7 @@ const WORKLOAD = {
   'step-repeats': 0.3,
   incidents: 0.5,
   'route-edits': 0.4,
+  'receiver-edits': 0.15,
   // These change a fault: a crash into a reboot, a partition into a cut-off, a slow network into a slow process, and an
   // integration's errors into requests without a response.
   reboots: 0.3,
@@ -135,6 +140,8 @@ const REQUIRES: Partial<Record<Feature, Feature>> = {
   'step-hours': 'escalation-steps',
   'step-repeats': 'escalation-steps',
   'unset-resolved': 'no-resolved',
+  'email-defaults': 'email',
+  'connection-limit': 'email',
   incidents: 'escalation',
   'route-edits': 'incidents',
 };

@@ -15,8 +15,10 @@ export interface Settings {
   readonly acknowledgeForMs?: number;
   /** Sets `send_resolved: false` for the team's second integration. */
   readonly omitsResolved?: boolean;
-  /** Makes the team a chat whose default that is, and leaves `send_resolved` unset. Needs `omitsResolved`. */
+  /** Leaves that setting out, because it is the default of a chat and of email. Needs `omitsResolved`. */
   readonly leavesResolvedUnset?: boolean;
+  /** Makes the team's second integration an email address at this server. */
+  readonly mailServer?: MailServer;
   /** A mute time interval of the step after the team's in `escalation.steps`, in whole minutes. */
   readonly stepMuteInterval?: Interval;
   /** The `repeat_interval` of that step. */
@@ -41,6 +43,15 @@ export interface Settings {
   readonly isBalanced?: boolean;
   /** Whether a single server has gossip enabled, as by default. It then waits to settle at startup. */
   readonly gossipsAlone?: boolean;
+}
+
+export interface MailServer {
+  /** Whether its errors reply to the message, such as 554, or to the recipient, such as 550. */
+  readonly rejects: 'message' | 'recipient';
+  /** The longest time that it takes to accept a message. */
+  readonly maxResponseMs: number;
+  /** Per client, like Postfix's `smtpd_client_connection_count_limit`. */
+  readonly maxConnections?: number;
 }
 
 /** An alert, and its problems. */
@@ -120,11 +131,21 @@ export interface Answer {
   readonly delayMs: number;
 }
 
-export interface RouteEdit {
-  /** `matchers` changes only the route's key. The others remove `cluster` from `group_by`, or add it. */
-  readonly kind: 'matchers' | 'merge' | 'split';
+/** A change of the main file. */
+export interface Edit {
   /** When the replicas are reloaded. Undefined if the rollout brings the edit. */
   readonly reloadAtMs?: number;
+}
+
+export interface RouteEdit extends Edit {
+  /** `matchers` changes only the route's key. The others remove `cluster` from `group_by`, or add it. */
+  readonly kind: 'matchers' | 'merge' | 'split';
+}
+
+/** Moves the team's integrations to other positions in their list. */
+export interface ReceiverEdit extends Edit {
+  /** `prepend` adds another integration above them. */
+  readonly kind: 'swap' | 'prepend';
 }
 
 /** Takes replicas down. Disruptions run one after the other, so at most one replica is down. */
@@ -163,6 +184,7 @@ export interface Plan {
   readonly acknowledgements: readonly AcknowledgementSpec[];
   readonly answers: readonly Answer[];
   readonly routeEdit?: RouteEdit | undefined;
+  readonly receiverEdit?: ReceiverEdit | undefined;
   readonly disruptions: readonly Disruption[];
   readonly faults: readonly Fault[];
   readonly endMs: number;
@@ -172,6 +194,10 @@ export interface Plan {
 export function alertsOf({ senders, sourceAlerts }: Plan): AlertSpec[] {
   const all = [...senders.flatMap(({ alerts }) => alerts), ...sourceAlerts];
   return [...new Map(all.map((spec) => [spec.id, spec])).values()];
+}
+
+export function reloadsOf({ routeEdit, receiverEdit }: Plan): number[] {
+  return [routeEdit, receiverEdit].flatMap((each) => each?.reloadAtMs ?? []);
 }
 
 /** When a sender is down, by itself or in a reboot. */

@@ -9,6 +9,7 @@ import {
   type AlertSpec,
   groupOf,
   type Plan,
+  reloadsOf,
   RESENDS_PER_LIFETIME,
   restartsOf,
   type Settings,
@@ -71,7 +72,7 @@ export function withStories(
 
 /** When faults, restarts and mutes begin and end, and when the alerts expire that a restart interrupts. */
 function momentsOf(plan: Plan): number[] {
-  const { faults, disruptions, senders, routeEdit, settings } = plan;
+  const { faults, disruptions, senders, settings } = plan;
   const expiries = senders.flatMap((sender) =>
     restartsOf(plan, sender).flatMap(([, toMs]) => toMs + RESENDS_PER_LIFETIME * sender.resendMs),
   );
@@ -82,7 +83,7 @@ function momentsOf(plan: Plan): number[] {
     ...expiries,
     ...(settings.muteInterval ?? []),
     ...(settings.stepMuteInterval ?? []),
-    ...(routeEdit?.reloadAtMs === undefined ? [] : [routeEdit.reloadAtMs]),
+    ...reloadsOf(plan),
   ]
     .filter((atMs) => atMs > 0 && atMs < plan.endMs)
     .sort((a, b) => a - b);

@@ -104,6 +104,7 @@ export class Replica {
       disk: this.#disk,
       history: this.#environment.historyOf(this.#disk, clock),
       pager,
+      settings: this.#environment.plan.settings,
       hash,
       config: () => this.config(),
       observer: (action, details) => timeline.add(this.name, action, details),

@@ -57,6 +57,9 @@ export type Fault = { readonly atMs: number; readonly forMs: number } &
 
 export type CutOff = Extract<Fault, { readonly kind: 'cut-off' }>;
 
+/** How long a client waits for a mail server that hangs, also after its flush has timed out. Source: RFC 5321 4.5.3.2. */
+export const SMTP_TIMEOUT_MS = 5 * 60_000;
+
 /** The range of a lagging process's pauses. */
 export const LAG_MS = { slowest: [2000, 4000], others: [300, 1500] } as const;
 

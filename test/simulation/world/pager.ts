@@ -2,7 +2,7 @@ import { TokenBucket } from '../../../src/receivers/testing/service.ts';
 import type { Clock } from '../../../src/base/clock.ts';
 import type { Notification, ReceiverData, SendResult } from '../../../src/notify/notifier.ts';
 import type { LabelSet } from '../../../src/labels/label-set.ts';
-import { editsMessages } from '../configuration.ts';
+import { editsMessages, isEmail } from '../configuration.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
@@ -18,12 +18,19 @@ export interface Sender {
   readonly clock: MachineClock;
 }
 
-/** One group's part of a request to a receiver, and its outcome. */
-export interface Attempt {
-  readonly number: number;
-  readonly sender: Sender;
+/** The integration that a request is for. See `ReceiverRequest` for the fields. */
+export interface Target {
   /** Receiver and index: `team/0`. */
   readonly integration: string;
+  readonly position: string;
+  readonly isPhone: boolean;
+  readonly queuedMs?: number;
+}
+
+/** One group's part of a request to a receiver, and its outcome. */
+export interface Attempt extends Target {
+  readonly number: number;
+  readonly sender: Sender;
   readonly groupKey: string;
   readonly reason: string;
   readonly idempotencyKey: string | undefined;
@@ -126,18 +133,17 @@ export class Pager {
   /** The request arrives even if its sender crashes. */
   attempt(
     sender: Sender,
-    { index, isPhone }: { readonly index: number; readonly isPhone: boolean },
+    target: Target,
     notification: Notification,
     signal: AbortSignal,
   ): Promise<SendResult> {
     const groups = notification.digest ?? [notification];
-    // The groups of a step's digest have the name of the team's receiver.
-    const { receiver } = notification;
-    const integration = `${receiver}/${index}`;
-    const isChat = editsMessages({ settings: this.#settings }, integration);
+    const { integration, isPhone } = target;
+    const settings = this.#settings;
+    const isChat = editsMessages({ settings }, integration);
     const { isEdit = false, receiverData } = isChat ? chatMessageOf(notification) : {};
     const attempts = groups.map((group) =>
-      this.#createAttempt(sender, { integration, isEdit }, group),
+      this.#createAttempt(sender, { ...target, isEdit }, group),
     );
     const faults = [...this.#faults].filter(
       (each) => affects(each, sender.replica) && affectsIntegration(each, integration),
@@ -161,7 +167,8 @@ export class Pager {
       receiverData,
     };
     const requestMs = random.between(2, 60);
-    const { maxResponseMs = DEFAULT_MAX_RESPONSE_MS } = this.#settings;
+    const server = isEmail({ settings }, integration) ? settings.mailServer : settings;
+    const maxResponseMs = server?.maxResponseMs ?? DEFAULT_MAX_RESPONSE_MS;
     const responseMs = random.between(2, maxResponseMs) + slowMs;
     this.#emit('request', attempts);
     if (kinds.has('receiver hangs')) return this.#respond(request, sender, Infinity, signal);
@@ -236,17 +243,17 @@ export class Pager {
 
   #createAttempt(
     sender: Sender,
-    { integration, isEdit }: Pick<Attempt, 'integration' | 'isEdit'>,
+    target: Target & Pick<Attempt, 'isEdit'>,
     notification: Notification,
   ): Attempt {
+    const { integration, isEdit } = target;
     const { groupKey, reason, alerts, idempotencyKey } = notification;
     const named = (wanted: 'firing' | 'resolved'): string[] =>
       alerts.filter(({ status }) => status === wanted).map(({ alert }) => alertId(alert.labels));
     const attempt: Attempt = {
       number: this.attempts.length,
       sender,
-      integration,
-      isEdit,
+      ...target,
       groupKey,
       reason,
       idempotencyKey,
