@@ -62,6 +62,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: npm run simulate -- --compare previous --with stories --seed $((20000000 + 600 * GITHUB_RUN_NUMBER)) --runs 600
+      - run: npm run simulate -- --compare previous --with stories --seed $((40000001 + 2000 * GITHUB_RUN_NUMBER)) --step 2 --runs 1000 --max-failures 32
 
   # Only the jobs below can write, and they run no code of npm dependencies.
   image:

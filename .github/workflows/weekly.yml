@@ -38,21 +38,22 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # --triage runs the previous release from the history.
+          # The previous release runs from the history.
           fetch-depth: 0
-      - run: npm run simulate -- --triage --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
+      - run: npm run simulate -- --compare previous --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
 
-  # Each run takes 1,000 odd seeds, which have at most one fault, that no earlier run has used.
-  one-fault:
+  # Each run takes 1,000 odd seeds, which have at most one fault, that no earlier run has used. See test/simulation/README.md.
+  gate:
     runs-on: ubuntu-26.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:
+          fetch-depth: 0
           persist-credentials: false
-      - run: npm run simulate -- --with stories --seed $((30000001 + 2000 * GITHUB_RUN_NUMBER)) --step 2 --runs 1000 --max-failures 5
+      - run: npm run simulate -- --compare previous --with stories --seed $((30000001 + 2000 * GITHUB_RUN_NUMBER)) --step 2 --runs 1000 --max-failures 32
 
-  # Each run takes 600 seeds that no earlier run has used.
+  # Each run takes 80 fixed seeds, and 600 that no earlier run has used.
   comparison:
     runs-on: ubuntu-26.04
     timeout-minutes: 90
@@ -62,6 +63,7 @@ jobs:
           # The previous release runs from the history.
           fetch-depth: 0
           persist-credentials: false
+      - run: npm run simulate -- --compare previous --with stories --step 2 --runs 80
       - run: npm run simulate -- --compare previous --with stories --seed $((10000000 + 600 * GITHUB_RUN_NUMBER)) --runs 600
 
   stories:

@@ -42,8 +42,9 @@ describe('npm run simulate', () => {
     expect(status).toBe(0);
   });
 
-  it('prints each kind of violation that only the newer revision has, with its story', () => {
-    const { status, stdout } = simulate(PLAN, '--compare=HEAD', MUTATION, '--shrink');
+  it('fails on a violation that only the newer revision has, and prints its story', () => {
+    const flags = ['--compare=HEAD', '--max-failures=1', '--shrink'];
+    const { status, stdout } = simulate(PLAN, MUTATION, ...flags);
     expect(stdout).toContain('worse than HEAD: early notification, without a fault');
     expect(stdout).toMatch(/problem .* begins\n \+ .* → team.*[^]*\n - .* → team/);
     expect(status).toBe(1);

@@ -32,7 +32,8 @@ export class Report {
     this.#count('notifications', deliveries.length);
     this.#count('restarts', downtimes.length);
     for (const { kind, cause } of tolerated) this.#count(`tolerated: ${kind} (${cause})`);
-    for (const { kind } of violations) this.#count(`violation: ${kind}`);
+    for (const kind of new Set(violations.map((each) => each.kind)))
+      this.#count(`runs with a violation: ${kind}`);
   }
 
   /** `tookMs` is real time. */
