@@ -32,6 +32,7 @@ import {
   faultPeriods,
   isStall,
   isUnreadableDisk,
+  mailBacklogsOf,
   type Partition,
   partitionsOf,
   REPLICATION_MS,
@@ -59,8 +60,11 @@ export class Conditions {
   readonly #deliveries: readonly Delivery[];
   readonly #contract: Contract;
   readonly #partitioned: readonly Interval[];
+  readonly #backlogs: readonly Interval[];
 
-  constructor({ plan, downtimes, calls, deliveries }: Observations, contract: Contract) {
+  constructor(observations: Observations, contract: Contract) {
+    const { plan, downtimes, calls, deliveries } = observations;
+    this.#backlogs = mailBacklogsOf(observations);
     this.#plan = plan;
     this.#downtimes = downtimes;
     this.#calls = calls;
@@ -261,10 +265,15 @@ export class Conditions {
       ...this.#hangs(integration),
       ...this.#serverOutages(),
       ...this.#rateLimitPeriods(integration),
-      ...(isEmail(this.#plan, integration) ? this.#contract.mailBacklogs : []),
+      ...this.backlogsOf(integration),
       ...this.offDuty(integration),
       ...(isPhone(this.#plan, integration) ? this.#linePeriods(integration) : []),
     ]);
+  }
+
+  /** When an integration's requests may wait for a connection. */
+  backlogsOf(integration: string): readonly Interval[] {
+    return isEmail(this.#plan, integration) ? this.#backlogs : [];
   }
 
   /** As in Alertmanager, the last request without a response is not retried before its flush times out. An email outlasts that. */

@@ -4,7 +4,7 @@ import { type Interval, overlaps, overlapsAny, union } from '../intervals.ts';
 import type { Observations } from '../observations.ts';
 import type { Plan } from '../plan/plan.ts';
 import { LAG_MS } from '../world/faults.ts';
-import { allFaultPeriods, faultPeriods, mailBacklogsOf, SETTLE_MS } from './fault-periods.ts';
+import { allFaultPeriods, faultPeriods, SETTLE_MS } from './fault-periods.ts';
 
 /** The contracts' allowance for replication, coordination and the request. */
 export const SLACK_MS = 5000;
@@ -36,16 +36,13 @@ export class Contract {
   readonly skew: { readonly aheadMs: number; readonly behindMs: number };
   /** When only the contract for several faults applies: from the second fault until two flushes after the last one. */
   readonly combined: readonly Interval[];
-  /** When emails may wait, because a replica uses all the connections that the mail server allows. */
-  readonly mailBacklogs: readonly Interval[];
   readonly #faulty: readonly Interval[];
   readonly #lags: readonly Interval[];
   readonly #rateLimits: readonly Interval[];
   readonly #isAlone: boolean;
   readonly #plan: Plan;
 
-  constructor(observations: Observations) {
-    const { plan, downtimes } = observations;
+  constructor({ plan, downtimes }: Observations) {
     const { groupWaitMs, groupIntervalMs, peerTimeoutMs } = plan.settings;
     this.flushMs = Math.max(groupWaitMs, groupIntervalMs);
     this.peerWaitMs = (plan.replicas - 1) * peerTimeoutMs;
@@ -58,7 +55,6 @@ export class Contract {
     this.#lags = faultPeriods(plan, ({ kind }) => kind === 'lag');
     this.#rateLimits = faultPeriods(plan, ({ kind }) => kind === 'receiver is rate limited');
     const faults = allFaultPeriods(plan, downtimes);
-    this.mailBacklogs = mailBacklogsOf(observations);
     this.#faulty = union(faults);
     const recovering = faults.map(([fromMs, toMs]): Interval => [
       fromMs,

@@ -297,13 +297,15 @@ function overtakes(
   later: ReceiverRequest,
   pending: ReceiverRequest,
 ): boolean {
-  if ((pending.closedMs ?? Infinity) <= later.atMs - LATENCY_MS) return false;
+  if ((pending.closedMs ?? Infinity) <= (later.queuedMs ?? later.atMs) - LATENCY_MS) return false;
   const failures = [...rejections, ...deliveries.filter((each) => each.respondedMs === undefined)]
     .filter((each) => isSameTarget(each, later))
     .filter(({ atMs }) => later.atMs - contract.flushMs < atMs && atMs < pending.atMs);
   const ownMs = failures.filter((each) => each.replica === later.replica).map(({ atMs }) => atMs);
   const awaitedMs = failures.map(({ atMs }) => atMs).filter((atMs) => atMs > Math.max(...ownMs));
-  return later.atMs - Math.min(pending.atMs, ...awaitedMs) >= SLACK_MS - LATENCY_MS;
+  return (
+    later.atMs - Math.min(pending.queuedMs ?? pending.atMs, ...awaitedMs) >= SLACK_MS - LATENCY_MS
+  );
 }
 
 /** A stalled replica may neither respond to its peers, nor read what they have sent. */

@@ -134,7 +134,8 @@ function isOnlyNotice(
   const deadlineMs = contract.deadlineMs(acceptedMs) + minIntervalMs(plan, integration);
   // As in Alertmanager, a follower sends what only its flush saw, after the peer wait.
   const waitMs = Math.max(contract.peerWaitMs + SLACK_MS, carryOverMs(plan, integration));
-  return !isKnown && atMs <= Math.max(deadlineMs, toMs + waitMs);
+  const isQueued = containing(conditions.backlogsOf(integration), atMs) !== undefined;
+  return !isKnown && (isQueued || atMs <= Math.max(deadlineMs, toMs + waitMs));
 }
 
 /** From `internals/limits.md`: without `send_resolved`, an alert that waits for `min_interval` is sent for this long after its end. */

@@ -56,6 +56,7 @@ function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]
         // A group that an edit replaces during the peer wait makes only its first attempt.
         conditions.hasRouteEdit([atMs - contract.peerWaitMs, deadlineMs]) ||
         overlapsAny(during, conditions.offDuty(failed.integration)) ||
+        overlapsAny(during, conditions.backlogsOf(failed.integration)) ||
         !isStillDue(evidence, failed, during)
       )
         return [];
