@@ -33,13 +33,17 @@ describe('a saved plan', () => {
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'alert-fires-again-just-before-its-peers-flush': 'duplicate',
+    'alert-that-only-email-lacks-joins-a-page': 'leftover alert',
     'backdated-alert-joins-a-postponed-flush': 'early escalation',
     'follower-pages-a-short-firing-and-reboots': 'lost',
     'group-between-flushes-misses-a-turn': 'late',
     'held-alert-is-resent-to-an-empty-replica': 'duplicate',
+    'rejected-report-of-missed-alerts-is-retried': 'retried rejection',
+    'reports-of-missed-alerts-delay-a-page': 'page behind reports',
     'restart-holds-the-end-of-a-muted-group': 'lost',
     'resumed-replica-takes-a-turn-without-a-waiting-group': 'late',
     'route-edit-during-a-hold': 'early escalation',
+    'silence-covers-an-outage-of-the-sender': 'muted',
     'slow-digest-is-missing-from-the-timeline': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks': 'lost',
   };

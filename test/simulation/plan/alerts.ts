@@ -77,6 +77,17 @@ export function makeShortAlerts(random: SeededRandom, atMs: number, groups: numb
   });
 }
 
+/**
+ * One group whose second alert fires two flushes after the first has resolved. They are for a source, because a resent
+ * resolution returns its alert to the group.
+ */
+export function makeSuccession(atMs: number, flushMs: number): AlertSpec[] {
+  return [0, 4].map((flushes, i) => {
+    const fromMs = atMs + flushes * flushMs;
+    return { id: `Next/n0/i${i}`, severity: 'warning', firing: [[fromMs, fromMs + flushMs]] };
+  });
+}
+
 /** The last outage may never end. */
 export function makeHeartbeatOutages(random: SeededRandom): Interval[] {
   const outages: Interval[] = [];
