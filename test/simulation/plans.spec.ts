@@ -43,7 +43,6 @@ describe('an open failure', () => {
     'restart-holds-the-end-of-a-muted-group': 'lost',
     'resumed-replica-takes-a-turn-without-a-waiting-group': 'late',
     'route-edit-during-a-hold': 'early escalation',
-    'silence-covers-an-outage-of-the-sender': 'muted',
     'slow-digest-is-missing-from-the-timeline': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks': 'lost',
   };

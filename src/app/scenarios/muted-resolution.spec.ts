@@ -82,6 +82,38 @@ describe('a group that ends under a silence', () => {
   });
 });
 
+describe('a group whose sender stops under a silence', () => {
+  /** Resends A each minute, with a lifetime of four, as Prometheus does. */
+  async function evaluate(engine: Engine, startsAtMs: number, minutes: number): Promise<void> {
+    for (let i = 0; i < minutes; i++) {
+      engine.post('A', { startsAtMs, endsAtMs: engine.clock.now() + 4 * MINUTE_MS });
+      await engine.clock.advance(MINUTE_MS);
+    }
+  }
+
+  /** The silence ends at 02:33. */
+  async function stopped(): Promise<Engine> {
+    const main = `{ route: { receiver: team }, receivers: [{ name: team, ${PAGERDUTY} }] }`;
+    const engine = await Engine.start({ main, extensions: '' }, '2026-03-02T02:00:00Z');
+    await evaluate(engine, engine.clock.now(), 3);
+    await engine.silence('alertname', 'A', 30 * MINUTE_MS);
+    await engine.until('02:25');
+    return engine;
+  }
+
+  it('is neither closed nor paged again if the sender returns in time', async () => {
+    const engine = await stopped();
+    await evaluate(engine, engine.clock.now(), 30);
+    expect(engine.notified).toEqual(['02:00:30 team A']);
+  });
+
+  it('is resolved when the silence ends if its alerts do not return', async () => {
+    const engine = await stopped();
+    await engine.until('02:50');
+    expect(later(engine)).toEqual(['02:35:30 team -A']);
+  });
+});
+
 describe('a group that keeps firing', () => {
   it('gets no message for an alert that resolves under a silence', async () => {
     const engine = await notified(WEBHOOK, 'A B');

@@ -25,6 +25,24 @@ export function groupMembers({ alerts, plan }: Evidence, alert: AlertHistory): A
   return alerts.filter((each) => keyOf(each) === keyOf(alert));
 }
 
+/**
+ * When a mute may withhold the resolution of an alert's group. A time interval always does, and any other mute if an alert has
+ * expired: it may cover an outage of the sender.
+ */
+export function withheldPeriods(evidence: Evidence, alert: AlertHistory): Interval[] {
+  const { posts, contract } = evidence;
+  const expiries = groupMembers(evidence, alert).flatMap(({ id, firing }) =>
+    posts
+      .filter((each) => each.id === id && each.firing)
+      .filter(({ endsAtMs }) => firing.certainly.some(([, toMs]) => toMs === endsAtMs))
+      .map((post): Interval => [
+        post.endsAtMs,
+        evidence.conditions.expiryMs(post) + contract.boundMs,
+      ]),
+  );
+  return [...alert.offHours, ...alert.muted.possibly.filter((each) => overlapsAny(each, expiries))];
+}
+
 /** The notifications of one integration that list an alert. */
 export function deliveriesOf(
   { deliveries }: Observations,

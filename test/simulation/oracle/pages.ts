@@ -21,6 +21,7 @@ import {
   firstAlertOf,
   groupMembers,
   shownFiring,
+  withheldPeriods,
 } from './evidence.ts';
 import type { Cause, Finding } from './finding.ts';
 import { unmuted } from './missing.ts';
@@ -141,7 +142,7 @@ function causeOf(
   const { plan, conditions } = evidence;
   const { integration, members } = channel;
   const isWithheld = sendsResolved(plan, integration) && !resolvesWhenMuted(plan, integration);
-  if (isWithheld && members.some(({ offHours }) => overlapsAny(during, offHours)))
+  if (isWithheld && members.some((each) => overlapsAny(during, withheldPeriods(evidence, each))))
     return 'muted resolution';
   if (mayHaveGivenUp(evidence, channel, during, problemMs)) return 'failed resolution';
   return conditions.isPartitioned(during) ? 'partition' : undefined;

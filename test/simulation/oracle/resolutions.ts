@@ -11,7 +11,13 @@ import type { Delivery } from '../observations.ts';
 import { isReplacedKey } from '../plan/incidents.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { missedDeadlineMs, overdue, unnoticed } from './deadlines.ts';
-import { deliveriesOf, type Evidence, groupMembers, shownFiring } from './evidence.ts';
+import {
+  deliveriesOf,
+  type Evidence,
+  groupMembers,
+  shownFiring,
+  withheldPeriods,
+} from './evidence.ts';
 import type { Finding } from './finding.ts';
 
 /** The simulated disk's longest commit, after one that is in progress. */
@@ -191,7 +197,11 @@ function resolvedWhenMuted(
   );
   if (resolvesWhenMuted(evidence.plan, integration)) return without(period, problems);
   const closesMs = closingsMs(evidence, alert, integration).filter((atMs) => atMs > period[0]);
-  return without(period, [...problems, ...alert.offHours, [Math.min(...closesMs), Infinity]]);
+  return without(period, [
+    ...problems,
+    ...withheldPeriods(evidence, alert),
+    [Math.min(...closesMs), Infinity],
+  ]);
 }
 
 function closingsMs(evidence: Evidence, alert: AlertHistory, integration: string): number[] {
