@@ -38,8 +38,6 @@ describe('an open failure', () => {
     'follower-pages-a-short-firing-and-reboots': 'lost',
     'group-between-flushes-misses-a-turn': 'late',
     'held-alert-is-resent-to-an-empty-replica': 'duplicate',
-    'rejected-report-of-missed-alerts-is-retried': 'retried rejection',
-    'reports-of-missed-alerts-delay-a-page': 'page behind reports',
     'restart-holds-the-end-of-a-muted-group': 'lost',
     'resumed-replica-takes-a-turn-without-a-waiting-group': 'late',
     'route-edit-during-a-hold': 'early escalation',

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
-import { ConnectionSemaphore, type Release } from './connection-semaphore.ts';
+import { ConnectionSemaphore, LOW_PRIORITY, type Release } from './connection-semaphore.ts';
 
 const HANGS = Infinity;
 
@@ -50,6 +50,15 @@ describe('ConnectionSemaphore', () => {
     expect(semaphore.active).toBe(12);
     await clock.advance(110);
     expect(semaphore.active).toBe(24);
+  });
+
+  it('serves low-priority waiters only when no others wait', async () => {
+    semaphore = new ConnectionSemaphore(clock, 1);
+    send(LOW_PRIORITY, 1000, 3);
+    send('a', 1000, 2);
+    send('b', 1000);
+    await clock.advance(6000);
+    expect(started).toEqual([LOW_PRIORITY, 'a', 'b', 'a', LOW_PRIORITY, LOW_PRIORITY]);
   });
 
   it('does not grow for emails that fail', async () => {

@@ -16,6 +16,9 @@ const STALL_MS = 5000;
 const RELAX_INTERVAL_MS = 2000;
 const LEARNED_LIMIT_TTL_MS = 20_000;
 
+/** The key of the waiters that are served only when no others wait. */
+export const LOW_PRIORITY = '';
+
 /** Returns a permit. Call it once. */
 export type Release = (outcome: 'accepted' | 'failed') => void;
 
@@ -154,7 +157,7 @@ export class ConnectionSemaphore {
       const [waiter] = queue;
       this.#queues.delete(key);
       this.#queues.set(key, queue);
-      waiter?.admit();
+      if (key !== LOW_PRIORITY || this.#queues.size === 1) waiter?.admit();
     }
     if (this.hasWaiters && this.#strictLimit() === Infinity) {
       this.#tickTimer ??= this.#clock.after(TICK_MS, () => this.#tick());

@@ -318,6 +318,41 @@ describe('rejected recipients', () => {
   });
 });
 
+describe('a rejected email', () => {
+  const resolved = aFlushedAlert('resolved');
+  const missed = new Set([resolved.alert.labels]);
+  const rejecting = (stage: string, reply: string): Promise<World> =>
+    world({
+      server: { respond: (line) => (line.startsWith(stage) ? reply : undefined) },
+      templating: realTemplating(),
+    });
+
+  it.each([
+    ['RCPT', '550 5.1.1 no such user', false],
+    ['mail', '554 5.7.1 rejected by policy', false],
+    ['RCPT', '450 4.2.0 greylisted', true],
+    ['mail', '451 4.3.0 try again', true],
+    ['AUTH', '535 5.7.8 wrong password', true],
+  ])('of missed alerts: after %s gets %s, retry is %s', async (stage, reply, retry) => {
+    const { notifier } = await rejecting(stage, reply);
+    const result = await notifier.notify(aNotification({ alerts: [resolved], missed }), signal);
+    expect(result).toMatchObject({ kind: 'failed', retry });
+  });
+
+  it('is retried after a permanent reply if an alert also fires', async () => {
+    const { notifier } = await rejecting('RCPT', '550 5.1.1 no such user');
+    const alerts = [resolved, aFlushedAlert('firing', { alertname: 'Other' })];
+    const result = await notifier.notify(aNotification({ alerts, missed }), signal);
+    expect(result).toMatchObject({ kind: 'failed', retry: true });
+  });
+
+  it('is submitted once per retry after its essential content was rejected too', async () => {
+    const { server, notifier } = await rejecting('mail', '554 5.7.1 rejected by policy');
+    for (let i = 0; i < 3; i++) await notifier.notify(aNotification(), signal);
+    expect(server.connections()).toBe(4);
+  });
+});
+
 describe('the notifier contract for email', () => {
   it.each([
     ['a deadline', 'TimeoutError', 'contextDeadlineExceeded'],

@@ -9,7 +9,7 @@ import {
   tlsOptions,
   type TlsTexts,
 } from '../../../http-client/transport/tls-material.ts';
-import type { Release } from './connection-semaphore.ts';
+import { LOW_PRIORITY, type Release } from './connection-semaphore.ts';
 import { fingerprint } from './fingerprint.ts';
 import { Logins } from './logins.ts';
 import { abortedError, isConnectionLimit } from './smtp-error.ts';
@@ -145,9 +145,9 @@ export class PooledSmtpSender implements SmtpSender {
 }
 
 /** Queues by recipients, so that a backlog for some does not delay mail to others. */
-async function acquire(pool: SmtpPool, { to }: Mail, signal: AbortSignal): Promise<Release> {
+async function acquire(pool: SmtpPool, mail: Mail, signal: AbortSignal): Promise<Release> {
   try {
-    return await pool.semaphore.acquire(to.join(), signal);
+    return await pool.semaphore.acquire(mail.canWait ? LOW_PRIORITY : mail.to.join(), signal);
   } catch {
     throw abortedError('wait for a connection', signal);
   }

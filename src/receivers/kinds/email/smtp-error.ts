@@ -74,6 +74,11 @@ export function isMessageRejected({ replyCode = 0, message }: SmtpError): boolea
   return replyCode >= 500 && message.startsWith(`${DELIVERY_STEP}:`);
 }
 
+/** Whether the server replied with 5xx. A rejected login is excluded: it has its own backoff, and ends with a new password. */
+export function isPermanentReply(error: unknown): boolean {
+  return error instanceof SmtpError && (error.replyCode ?? 0) >= 500 && error.pauseMs === undefined;
+}
+
 /** The error for a step that was aborted. */
 export function abortedError(fallbackStep: string, signal: AbortSignal): SmtpError {
   return new SmtpError(`${fallbackStep}: ${messageOf(signal.reason)}`, { retry: true });

@@ -41,6 +41,8 @@ export interface Mail {
   readonly to: readonly string[];
   /** Includes the headers. */
   readonly message: Buffer;
+  /** Whether it lets all other emails have a connection first. */
+  readonly canWait?: boolean;
 }
 
 /** A rejected recipient. */
