@@ -33,7 +33,6 @@ describe('a saved plan', () => {
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'alert-fires-again-just-before-its-peers-flush': 'duplicate',
-    'alert-that-only-email-lacks-joins-a-page': 'leftover alert',
     'backdated-alert-joins-a-postponed-flush': 'early escalation',
     'follower-pages-a-short-firing-and-reboots': 'lost',
     'group-between-flushes-misses-a-turn': 'late',

@@ -55,6 +55,34 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
   expect(sentAtMs.filter((atMs) => atMs > firedAtMs)).toHaveLength(1);
 });
 
+it.each([
+  { sibling: 'a chat that is owed the alert', options: '', firing: '' },
+  { sibling: 'a chat that is owed nothing', options: 'send_resolved: false', firing: 'Z' },
+])('does not list a resolved alert again while $sibling fails', async ({ options, firing }) => {
+  const main = `
+global: { slack_api_url: 'http://chat.test/' }
+route: { receiver: team }
+receivers: [{ name: team, slack_configs: [{ ${options} }, { send_resolved: true }] }]`;
+  const cluster = new TestCluster('gossip', { main, extensions: '' });
+  const messages: string[] = [];
+  const healthy: Notifier = {
+    notify: async ({ alerts }) => {
+      messages.push(alerts.map(({ alert }) => alert.labels.get('alertname')).join(''));
+      return { kind: 'sent' };
+    },
+  };
+  const notifiers: Notifier[] = [{ notify: async () => failing(true) }];
+  const post = await startServer(cluster, { notifierOf: () => notifiers.shift() ?? healthy });
+
+  for (const name of `A${firing}`) post(name, HOUR_MS);
+  await cluster.advance(60_000);
+  post('A', 0);
+  await cluster.advance(900_000);
+  post('B', HOUR_MS, cluster.nowMs);
+  await cluster.advance(900_000);
+  expect(messages).toEqual([`A${firing}`, `A${firing}`, `B${firing}`]);
+});
+
 it('pages a fallback on time while its receiver fails', async () => {
   const main = `
 route: { receiver: team }
@@ -173,14 +201,16 @@ receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`;
 
 it.each([
   { request: 'report of missed alerts', options: '', expected: ['-A B'] },
+  { request: 'email of missed alerts', options: 'to: a@b.test', expected: ['-A B'] },
   { request: 'resolution of an unsent alert', options: 'send_resolved: true', expected: ['-A B'] },
   { request: 'muted resolution', options: 'send_resolved: true', expected: ['A', '-A', 'B'] },
 ])('pages a recovered integration whose $request still hangs', async (testCase) => {
   const { request, options, expected } = testCase;
+  const type = request.startsWith('email') ? 'email' : 'slack';
   const main = `
-global: { slack_api_url: 'http://chat.test/' }
+global: { slack_api_url: 'http://chat.test/', smtp_smarthost: 'mail:25', smtp_from: a@b.test }
 route: { receiver: team }
-receivers: [{ name: team, slack_configs: [{ ${options} }] }]`;
+receivers: [{ name: team, ${type}_configs: [{ ${options} }] }]`;
   const cluster = new TestCluster('gossip', { main, extensions: '' });
   const messages: string[] = [];
   const isMuted = request === 'muted resolution';
@@ -188,7 +218,8 @@ receivers: [{ name: team, slack_configs: [{ ${options} }] }]`;
   const notifier: Notifier = {
     notify: async ({ alerts }, signal) => {
       if (isHanging) {
-        await once(signal, 'abort');
+        // An email with a firing alert would outlive its flush.
+        if (type === 'slack' || alerts[0]?.status === 'resolved') await once(signal, 'abort');
         return failing(true);
       }
       const names = alerts.map(
