@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { MUTATIONS } from './mutations.ts';
+import { MUTATIONS, NO_OVERRIDES } from './mutations.ts';
 import { generatePlan } from './plan/generate.ts';
 import type { Plan } from './plan/plan.ts';
 import { decodePlan, encodePlan } from './plan/saved-plan.ts';
@@ -23,6 +23,14 @@ describe('a saved plan', () => {
     expect(steady.observations.deliveries).not.toEqual([]);
     // If the change is intended, run `npm run snapshots`, and explain it in the commit message.
     expect(snapshotOf(steady.observations)).toBe(savedSnapshot(name));
+  });
+
+  it('keeps its requests with fewer commits, or more messages between its replicas', async () => {
+    const name = 'acknowledgement-overtakes-a-new-alert';
+    const plan = savedPlan(name);
+    const faults = [{ kind: 'packet duplication', atMs: 0, forMs: Infinity, rate: 0.5 }] as const;
+    const changed = await runSteadily({ ...plan, faults }, { ...NO_OVERRIDES, writesAhead: false });
+    expect(snapshotOf(changed.observations)).toBe(savedSnapshot(name));
   });
 
   it('exists for every snapshot', () => {

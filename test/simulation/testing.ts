@@ -20,8 +20,8 @@ export function run(plan: Plan, overrides?: Overrides): Promise<Outcome> {
 }
 
 /** See `RunOptions.isSteady`. */
-export function runSteadily(plan: Plan): Promise<Outcome> {
-  return simulate(plan, shared, { isSteady: true });
+export function runSteadily(plan: Plan, overrides?: Overrides): Promise<Outcome> {
+  return simulate(plan, shared, { isSteady: true, ...(overrides && { overrides }) });
 }
 
 /** The violations of a seed and their reduced plan; empty if it has none. */
