@@ -17,14 +17,14 @@ export interface EntrySource {
 
 /** Records under `groupKey` that the integration has been notified of those alerts that its entry in `from` lists. */
 export function inheritEntry(
-  { integration: { name, index }, log }: Target,
+  { log }: Target,
   groupKey: string,
   from: EntrySource,
   alerts: readonly Alert[],
-  { calls, notificationLog, hash }: PipelineDependencies,
+  { calls, hash }: PipelineDependencies,
 ): void {
   const { groupName } = from;
-  const previous = notificationLog.of({ groupName, integration: name, index }).query(from.groupKey);
+  const previous = log.under(groupName).query(from.groupKey);
   if (previous === undefined) return;
   const callId = loggedCallId(previous);
   if (callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId))) return;

@@ -120,7 +120,7 @@ export class LogReader {
   logsOfOtherMembers({ route: { receiver }, paging }: Flush): readonly IntegrationLog[] {
     const shift = paging?.shift;
     if (shift === undefined) return [];
-    const names = this.#targetsOf(receiver).map(({ log }) => log.receiver.groupName);
+    const names = this.#targetsOf(receiver).map(({ log }) => log.groupName);
     return [...new Set(names)]
       .flatMap((name) => this.#deps.notificationLog.allOf(name))
       .filter((log) => parseIntegrationName(log.receiver.integration).person !== shift.member);

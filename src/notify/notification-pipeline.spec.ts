@@ -121,7 +121,8 @@ describe('receiver data', () => {
       'a',
       undefined,
     ]);
-    expect([...lab.memory.entries()][0]?.receiverData.size).toBe(0);
+    const [entry] = lab.memory.entries();
+    expect([...(entry?.receiverData.keys() ?? [])]).toEqual(['tocsin_owner']);
   });
 });
 

@@ -11,7 +11,7 @@ import { ConfigReloader } from '../../config/reloader.ts';
 import type { HistoryStore } from '../../history/history-store.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { equal } from '../../muting/silences/testing/a-silence.ts';
-import type { Notification, Notifier } from '../../notify/notifier.ts';
+import type { Integration, Notification, Notifier } from '../../notify/notifier.ts';
 import { NotificationLog } from '../../notify/log/notification-log.ts';
 import { Router } from '../../generation/router.ts';
 import { ChangeQueue } from '../../state/change-queue.ts';
@@ -33,7 +33,7 @@ export interface Files {
   readonly extensions: string;
 }
 
-interface EngineOptions extends Partial<Pick<Machine, 'hasPeers' | 'flags'>> {
+interface EngineOptions extends Partial<Pick<Machine, 'hasPeers' | 'flags' | 'nameOf'>> {
   readonly history?: (clock: ManualClock) => HistoryStore;
 }
 
@@ -56,6 +56,8 @@ interface Machine {
   /** Whether the process is the first replica of a cluster, rather than alone. */
   readonly hasPeers: boolean;
   readonly flags: readonly string[];
+  /** Replaces the receiver's name in faults and in `notified`. Called when a configuration is loaded. */
+  readonly nameOf: (integration: Omit<Integration, 'notifier'>) => string;
 }
 
 /** A `VirtualServer` for specs: adds shorthands for alerts, faulty receivers, reloads and crashes. */
@@ -106,7 +108,12 @@ export class Engine {
   static async start(
     files: Files,
     at: string,
-    { hasPeers = false, flags = [], history }: EngineOptions = {},
+    {
+      hasPeers = false,
+      flags = [],
+      history,
+      nameOf = ({ receiver }) => receiver,
+    }: EngineOptions = {},
   ): Promise<Engine> {
     const clock = new ManualClock(Date.parse(at));
     const engine = new Engine(files, {
@@ -121,19 +128,20 @@ export class Engine {
       notifications: [],
       hasPeers,
       flags,
+      nameOf,
     });
     await engine.#begin();
     return engine;
   }
 
   async #begin(): Promise<void> {
-    const { clock, disk, history, hasPeers, flags } = this.#machine;
+    const { clock, disk, history, hasPeers, flags, nameOf } = this.#machine;
     const load = async () => configOf(clock, this.#files.main, this.#files.extensions);
     this.#started = await VirtualServer.start(clock, {
       flags: flagsOf(...flags),
       config: { load },
       storage: storageOf(disk, this.#onDisk),
-      notifiers: { notifierOf: ({ receiver }) => this.#notifier(receiver) },
+      notifiers: { notifierOf: (integration) => this.#notifier(nameOf(integration)) },
       ...(history && { history }),
       ...(hasPeers && { cluster: new FirstOfCluster() }),
     });

@@ -41,8 +41,8 @@ export interface ReplicaOptions {
   readonly history?: HistoryStore;
   /** Replaces the notifier that fills `notified` and `pages`. */
   readonly notifier?: Notifier;
-  /** Likewise, for each receiver. */
-  readonly notifierOf?: (receiver: string) => Notifier;
+  /** Likewise, for each receiver or integration. */
+  readonly notifierOf?: (receiver: string, index: number) => Notifier;
   /** Makes `http_configs` use their real notifier, and receives its requests. */
   readonly httpSender?: HttpSender;
 }
@@ -133,9 +133,9 @@ export class TestCluster {
       storage: storageOf(disk, storage),
       cluster: new ClusterConnection(cluster),
       notifiers: {
-        notifierOf: ({ receiver, type }, createReal) =>
+        notifierOf: ({ receiver, type, index }, createReal) =>
           (httpSender && type === 'http' ? createReal() : undefined) ??
-          options.notifierOf?.(receiver) ??
+          options.notifierOf?.(receiver, index) ??
           options.notifier ?? {
             notify: ({ alerts }) => {
               if (this.isReceiverDown) return Promise.resolve(failing(true));

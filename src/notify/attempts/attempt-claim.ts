@@ -18,7 +18,8 @@ export class AttemptClaim {
     this.#peers = peers;
     this.#pending = pending;
     this.#budget = budget;
-    this.#lease = peers.lease(leaseKeyOf(target.log.receiver, flush.groupKey), claimKeyOf(flush));
+    const { receiver } = target.log.slotOf(flush.groupKey);
+    this.#lease = peers.lease(leaseKeyOf(receiver, flush.groupKey), claimKeyOf(flush));
   }
 
   /** Whether an attempt directly after the peer wait needs no `acquire`. */

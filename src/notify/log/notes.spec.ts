@@ -20,13 +20,14 @@ function entryWith(receiverData: ReceiverData, { laterMs = 0, firing = [1n, 2n] 
   return entryOf(record, Infinity);
 }
 
-// The values are those that release 0.13.0 stores.
+// The values are those that releases store.
 // prettier-ignore
 const CASES: readonly [name: keyof typeof NOTES, value: unknown, stored: object, isStamped: boolean][] = [
   ['unconfirmed', { key: 'ab', content: 'cd' }, { tocsin_unconfirmed: `${SENT_NS}:ab:cd` }, true],
   ['notifiedAtNs', 5n, { tocsin_renewed: SENT_NS, tocsin_notified: 5n }, true],
   ['clockId', 'c1', { tocsin_clock: 'c1' }, false],
   ['sender', 'tocsin-1:9094', { tocsin_sender: `${SENT_NS}:tocsin-1:9094` }, true],
+  ['owner', { position: 1, digest: '0a1b' }, { tocsin_owner: `${SENT_NS}:1:0a1b` }, true],
   ['callId', 'CA1', { tocsin_call: 'CA1' }, false],
   ['inheritance', { inheritedFrom: 'db', isCombined: true }, { tocsin_combined: 1n, tocsin_inherited: BigInt(SENT_MS), tocsin_inherited_from: 'db' }, true],
   ['mutedFiring', [1n], { tocsin_muted: ONE }, false],
