@@ -8,6 +8,10 @@ const EXPIRY_MS = 600_000;
 const SAMPLE_MS = 10_000;
 /** During slow start, in-flight attempts are presumed to hang after this long without a start or a rejection. */
 const STALL_MS = 1000;
+/** A service that pauses longer than this after a single accepted request may allow no burst. */
+const LONG_PAUSE_MS = 5000;
+/** The gaps between its next requests start at `LONG_PAUSE_MS` times this, and shrink by it: 20 seconds in all. */
+const GAP_FACTOR = 0.8;
 
 /** The requests that a service accepted between two rate-limit responses. */
 interface Window {
@@ -22,13 +26,16 @@ interface ClosedWindow extends Window {
 
 /**
  * Follows a service's rate-limit responses. After each pause comes a slow start: one request at a time, and then as many
- * as the service has accepted. The measured rate only decides on digests. Spacing requests by it would delay them after the
- * limit has ended, which only a request can reveal. Times are monotonic.
+ * as the service has accepted. Without a burst, that would admit one request per pause, so the slow start then also has
+ * shrinking gaps. The measured rate only decides on digests. Spacing requests by it would delay them after the limit has
+ * ended, which only a request can reveal. Times are monotonic.
  */
 export class AdaptiveRateLimiter {
   #previous: ClosedWindow | undefined;
   #current: Window = { fromMs: -Infinity, accepted: 0 };
   #lastActivityMs = -Infinity;
+  /** The minimum time from the last start to the next. 0 unless the service may allow no burst. */
+  #gapMs = 0;
 
   isLimited(nowMs: number): boolean {
     return this.#previous !== undefined && nowMs - this.#previous.untilMs < EXPIRY_MS;
@@ -44,9 +51,9 @@ export class AdaptiveRateLimiter {
     if (this.#previous === undefined || !this.isLimited(nowMs)) return 0;
     const pausedMs = this.pausedForMs(nowMs);
     if (pausedMs > 0) return pausedMs;
-    if (inFlight < Math.max(1, this.#current.accepted)) return 0;
-    const stallMs = STALL_MS / decayAfter(nowMs - this.#previous.untilMs);
-    return Math.max(0, this.#lastActivityMs + stallMs - nowMs);
+    const stallMs = inFlight < Math.max(1, this.#current.accepted) ? 0 : STALL_MS;
+    const gapMs = Math.max(stallMs, this.#gapMs) / decayAfter(nowMs - this.#previous.untilMs);
+    return Math.max(0, this.#lastActivityMs + gapMs - nowMs);
   }
 
   /** Estimated number of requests that the service accepts in the next `spanMs`. */
@@ -59,6 +66,7 @@ export class AdaptiveRateLimiter {
 
   recordStart(nowMs: number): void {
     this.#lastActivityMs = nowMs;
+    this.#gapMs = Math.floor(this.#gapMs * GAP_FACTOR);
     if (this.isLimited(nowMs)) return;
     this.#previous = undefined;
     if (nowMs - this.#current.fromMs > SAMPLE_MS) this.#current = { fromMs: nowMs, accepted: 0 };
@@ -79,6 +87,8 @@ export class AdaptiveRateLimiter {
       untilMs: Math.max(closed?.untilMs ?? -Infinity, untilMs),
     };
     this.#current = { fromMs: this.#previous.untilMs, accepted: 0 };
+    const isLong = this.#previous.untilMs - nowMs > LONG_PAUSE_MS;
+    this.#gapMs = isLong && this.#previous.accepted === 1 ? LONG_PAUSE_MS : 0;
   }
 
   /** Whether another attempt was rate limited after this one started. */
