@@ -306,20 +306,20 @@ describe('an incident in a cluster', () => {
     expect(escalations()).toEqual([7]);
   });
 
-  it('keeps an estimated timer when a replica returns that missed the first notification', async () => {
+  it('keeps an added timer when a replica returns that missed the first notification', async () => {
     const files = { main: MAIN.replace('group_wait: 1s', 'group_wait: 20s'), extensions: '' };
     const [a, b] = [await cluster.start('a', { files }), await cluster.start('b', { files })];
     post([a, b], startMs);
     await until(0.25);
     await b.kill();
     await until(1);
-    // The alert was notified before escalation was configured, so its timer is estimated.
+    // The alert was notified before escalation was configured, so its timer starts at the next flush.
     await a.kill();
     await cluster.start('a', { disk: a.parts.disk });
     await until(3);
     await cluster.start('b', { disk: b.parts.disk });
     await until(8);
-    expect(escalations()).toEqual([4]);
+    expect(escalations()).toEqual([5]);
   });
 
   it('starts over when a resolved alert fires again with the same start time', async () => {
