@@ -9,6 +9,7 @@ import {
   lastFiringAtMs,
   listedStatusOf,
   mayShowPredicate,
+  notifiedFiringPredicate,
 } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId, sentAtMs } from './log/log-entry.ts';
 import { NOTES } from './log/notes.ts';
@@ -85,6 +86,22 @@ export class LogReader {
       },
       mayShow: (labels) => shown.some((mayShow) => mayShow(hash(labels))),
     };
+  }
+
+  /** Returns a test for the alerts that any integration's last notification lists as firing, or a request in flight does. */
+  pagedPredicate(receiver: string, groupKey: string): (labels: LabelSet) => boolean {
+    const { hash, states } = this.#deps;
+    const targets = this.#targetsOf(receiver);
+    const notified = targets
+      .flatMap(({ log }) => log.query(groupKey) ?? [])
+      .map(notifiedFiringPredicate);
+    const inFlight = new Set(
+      targets
+        .flatMap((target) => states.attemptsOf(target, groupKey))
+        .flatMap(({ alerts }) => alerts.filter(({ status }) => status === 'firing'))
+        .map(({ alert }) => alert.labels),
+    );
+    return (labels) => inFlight.has(labels) || notified.some((lists) => lists(hash(labels)));
   }
 
   /** The last notified status of one alert, for each integration. Undefined where the log has no unexpired entry. */

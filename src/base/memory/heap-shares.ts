@@ -9,13 +9,15 @@ export const REJECT_SHARE = 0.65;
  * such as its group, incident and log entry, is part of the alert's cost; see `alerts/heap-limit.ts`.
  *
  * In a 256 MiB container, the program itself takes 25%. The shares add up to about half of the space between that and
- * `REJECT_SHARE`, so that half as many alerts fit when all of them are full.
+ * `REJECT_SHARE`, so that about half as many alerts fit when all of them are full.
  */
 const HEAP_SHARES = {
   /** Without compiled regular expressions, which `ProgramCache` limits. Expired ones are deleted early, then new ones are rejected. */
   silences: 0.11,
   /** Ended ones are deleted early, then new ones are rejected. */
   acknowledgements: 0.015,
+  /** Alerts that ended before a failing receiver was paged for them. The oldest of the longest backlogs are dropped. */
+  endedAlerts: 0.02,
   /** Entries of groups in which nothing fires. The oldest are deleted early. */
   notificationLog: 0.01,
   /** Replicated records of resolved alerts and ended incidents. The oldest are deleted early. */
@@ -73,11 +75,12 @@ export class HeapShareLog {
     this.#logger = logger;
   }
 
-  warn(consequence: string, nowMs: number): void {
+  warn(consequence: string, nowMs: number, fields: Readonly<Record<string, string>> = {}): void {
     if (Math.abs(nowMs - (this.#loggedAtMs.get(consequence) ?? -Infinity)) < LOG_INTERVAL_MS)
       return;
     this.#loggedAtMs.set(consequence, nowMs);
     this.#logger.warn(`heap share full; ${consequence}`, {
+      ...fields,
       share: this.#name,
       limit_kib: Math.round(heapShareBytes(this.#name) / 1024),
     });

@@ -23,6 +23,7 @@ export class DispatchMetrics {
   readonly withGroupKey: boolean;
   readonly #groups: Gauge<string>;
   readonly #processing: PlainSummary;
+  readonly #backlogDropped: Counter<string>;
   #counter: AlertCounter | undefined;
 
   constructor(registry: Registry, { features }: Flags) {
@@ -55,6 +56,11 @@ export class DispatchMetrics {
       'alertmanager_dispatcher_alert_processing_duration_seconds',
       'Summary of latencies for the processing of alerts.',
     );
+    this.#backlogDropped = new Counter({
+      name: 'tocsin_undelivered_alerts_dropped_total',
+      help: 'Number of alerts that resolved before a failing receiver was notified of them, and were dropped because their share of the heap was full.',
+      registers,
+    });
     for (const name of ['limit_reached', 'creation_retries', 'creation_given_up']) {
       new Counter({
         name: `alertmanager_dispatcher_aggregation_group_${name}_total`,
@@ -66,6 +72,10 @@ export class DispatchMetrics {
 
   countAlertsBy(counter: AlertCounter): void {
     this.#counter = counter;
+  }
+
+  droppedFromBacklog(alerts: number): void {
+    this.#backlogDropped.inc(alerts);
   }
 
   setGroups(count: number): void {

@@ -50,6 +50,10 @@ export interface DispatcherOptions {
   readonly hasStalled?: () => boolean;
   /** Fills the per-alert caches of a flush in time slices, so that the flush itself is short. */
   readonly warmUp?: (alerts: readonly Alert[]) => Promise<void>;
+  /** See `LogReader.pagedPredicate`. */
+  readonly pagedPredicate?: (receiver: string, groupKey: string) => (labels: LabelSet) => boolean;
+  /** Called when `trimBacklog` has dropped alerts from a group. */
+  readonly onBacklogDropped?: (receiver: string, count: number) => void;
   /** Absent if state is not persisted. */
   readonly journal?: DispatchJournal;
   /** Absent without a cluster. */
