@@ -1,7 +1,6 @@
 // Alerts that end while their receiver is down have a share of the heap.
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { Logger } from '../../base/logger.ts';
-import type { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { HeapLimitCollector } from '../../generation/heap-limit-collector.ts';
 import { Engine } from '../testing/engine.ts';
 
@@ -51,6 +50,10 @@ async function droppedCount({ registry }: Engine): Promise<number | undefined> {
   return metric?.values[0]?.value;
 }
 
+afterEach(() => {
+  jest.restoreAllMocks();
+});
+
 describe.each([
   ['webhook', HOOK],
   ['slack', SLACK],
@@ -59,13 +62,14 @@ describe.each([
 
   it('gets the newest ended alerts, and the others are freed, counted and logged', async () => {
     const engine = await start(config);
+    const warn = jest.spyOn(engine.app.get(Logger), 'warn');
     engine.cut(name);
     await flap(engine, 'A B C D E');
     engine.router.collectAlerts(engine.clock.now());
     expect([...engine.store.values()]).toHaveLength(3);
     expect(await droppedCount(engine)).toBe(2);
-    const { lines } = engine.app.get<Logger>(Logger) as MemoryLogger;
-    expect(lines.filter(({ message }) => message.startsWith('heap share full'))).toHaveLength(1);
+    const logged = warn.mock.calls.filter(([message]) => message.startsWith('heap share full'));
+    expect(logged).toEqual([[expect.any(String), expect.objectContaining({ receiver: 'team' })]]);
     expect(await recover(engine, name)).toEqual([`${name} -C -D -E`]);
   });
 

@@ -414,7 +414,7 @@ describe('escalation', () => {
     );
   });
 
-  it('counts from the start of the alert if the notification time is unknown', async () => {
+  it('counts from the next flush if the timers are lost', async () => {
     const engine = await start(CHAIN);
     engine.fire('A');
     await engine.until('02:10:00');
