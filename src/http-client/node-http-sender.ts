@@ -81,7 +81,7 @@ export class NodeHttpSender implements HttpSender {
       const next = this.#deps.followRedirects ? nextHop(hop, request.url, response) : undefined;
       if (next === undefined) {
         if (diversion === undefined || hasSameContent(request, hop)) return response;
-        const isSignIn = isSignInPage(diversion, { url: hop.url, body: response.body });
+        const isSignIn = isSignInPage(diversion, response.body);
         return { ...response, isDiverted: true, isSignInPage: isSignIn };
       }
       if (!hasSameContent(request, next)) diversion ??= { from: hop.url, to: next.url };

@@ -8,22 +8,16 @@ const SIGN_IN_SEGMENT =
   /^(?:\w+-)?(?:log[-_]?[io]n|sign[-_]?in|sso|saml2?|oauth2?|auth(?:orize)?)(?:\.\w+)?$/i;
 /** Source: the authorization requests of OAuth 2.0, and SAML's redirect binding. */
 const SIGN_IN_PARAMETERS = ['redirect_uri', 'SAMLRequest'];
-const SIGN_IN_MARKUP = /type=["']?password\b|<title>[^<]{0,100}?\b(?:log|sign)[ -]?in\b/i;
 
 /**
- * Whether a request was sent to sign in instead of being handled. `page` is the last response of the redirect chain.
+ * Whether a request was sent to sign in instead of being handled. `body` is that of the last response of the redirect chain.
  *
- * Only the diversion itself is evidence. A server that has handled the request may redirect to its result, which can be a
- * web page, and can require a sign-in in turn. A failure would send the request again at every flush.
+ * Only the URL of the diversion is evidence. A server that has handled the request may redirect to its result, which can have
+ * a sign-in form, or require a sign-in in turn. A failure would send the request again at every flush.
  */
-export function isSignInPage(
-  diversion: Diversion,
-  page: { readonly url: string; readonly body: string },
-): boolean {
+export function isSignInPage({ from, to }: Diversion, body: string): boolean {
   // The content type proves nothing: Slack sends its `ok` as `text/html`.
-  if (!page.body.trimStart().startsWith('<')) return false;
-  if (isSignInUrl(new URL(diversion.from), new URL(diversion.to))) return true;
-  return page.url === diversion.to && SIGN_IN_MARKUP.test(page.body);
+  return body.trimStart().startsWith('<') && isSignInUrl(new URL(from), new URL(to));
 }
 
 function isSignInUrl(from: URL, to: URL): boolean {

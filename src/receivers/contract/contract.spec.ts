@@ -88,11 +88,15 @@ describe.each(cases)('the receiver %s over %s', (kind, protocol, sample) => {
   });
 
   /** Redirects each POST, and lets `target` respond at the new location. */
-  function redirecting(status: number, target: Responder): Promise<TestServer> {
+  function redirecting(
+    status: number,
+    target: Responder,
+    location = '/moved',
+  ): Promise<TestServer> {
     return startTestServer((request, response) => {
-      if (request.url === '/moved') target(request, response);
+      if (request.url === location) target(request, response);
       else if (request.method === 'GET') good(request, response);
-      else response.writeHead(status, { location: '/moved' }).end();
+      else response.writeHead(status, { location }).end();
     });
   }
 
@@ -109,7 +113,7 @@ describe.each(cases)('the receiver %s over %s', (kind, protocol, sample) => {
 
   it('fails if a redirect asks for a sign-in', async () => {
     const form = '<html><form><input type="password"></form></html>';
-    const server = await redirecting(302, (_request, response) => response.end(form));
+    const server = await redirecting(302, (_request, response) => response.end(form), '/login');
     expect(await notify(server.origin)).toMatchObject({ kind: 'failed' });
   });
 

@@ -72,6 +72,9 @@ describe('a webhook', () => {
     ['/robot/send?access_token=a', '{"errcode":200}', { kind: 'sent' }],
     ['/robot/send?access_token=a', 'queued', { kind: 'sent' }],
     ['/hook', '{"code":10000,"errcode":10000}', { kind: 'sent' }],
+    ['/adapter?to=https://a.example/open-apis/bot/v2/hook/a', '{"code":20000}', { kind: 'sent' }],
+    ['/adapter?to=https://a.example/robot/send?key=a', '{"errcode":20000}', { kind: 'sent' }],
+    ['/robot/sender?access_token=a', '{"errcode":20000}', { kind: 'sent' }],
   ])('at %s reads the response %s as %j', async (path, body, expected) => {
     const server = await startTestServer((_request, response) => response.end(body));
     const notifier = building({ url: new Secret(server.origin + path) });
@@ -87,6 +90,15 @@ describe('a webhook', () => {
     const notifier = building({ url: new Secret(`${server.origin}/hook`) });
     expect(await notifier.notify(aNotification(), signal)).toMatchObject({ kind: 'sent' });
     expect(server.received.map(({ method }) => method)).toEqual(['POST', 'GET', 'GET']);
+  });
+
+  it('succeeds if the service redirects to a result page that has a sign-in form', async () => {
+    const server = await startTestServer(({ method }, response) => {
+      if (method === 'POST') response.writeHead(303, { location: '/tickets' }).end();
+      else response.end('<html><title>Sign in</title><form><input type="password"></form></html>');
+    });
+    const notifier = building({ url: new Secret(`${server.origin}/hook`) });
+    expect(await notifier.notify(aNotification(), signal)).toMatchObject({ kind: 'sent' });
   });
 
   it('sends the idempotency key, unless http_headers sets that header', async () => {
