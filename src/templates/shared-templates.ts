@@ -45,11 +45,13 @@ function lists(): string {
     __tocsin_escalation:
       'Escalated from {{ .RouteLabels.follow_up_of }}: {{ .RouteLabels.follow_up }}{{ with (tocsinFacts .).unanswered }}. {{ . }}{{ end }}',
     __tocsin_ack:
-      ifMissed('\n', '') +
+      endNotes('\n', '') +
       ifEscalated('\n', '') +
       '{{ with .RouteLabels.ack_url }}\nAcknowledge: {{ . }}{{ end }}',
     __tocsin_ack_link:
-      ifEscalated('\n', '\n') + '{{ with .RouteLabels.ack_url }}\n[Acknowledge]({{ . }}){{ end }}',
+      endNotes('\n', '\n') +
+      ifEscalated('\n', '\n') +
+      '{{ with .RouteLabels.ack_url }}\n[Acknowledge]({{ . }}){{ end }}',
     __tocsin_markdown: '\n' + spaced('# ', '__text_alert_list_markdown'),
   });
 }
@@ -63,7 +65,7 @@ export const COMPACT = '{{ template "__tocsin_tight" . }}';
 export const SPACED = '{{ template "__tocsin_apart" . }}';
 export const MARKDOWN = '{{ template "__tocsin_markdown" . }}';
 /**
- * Final lines with the missed alerts, the escalation reason and the acknowledgement link. Empty without them, so the
+ * Final lines with the `endNotes`, the escalation reason and the acknowledgement link. Empty without them, so the
  * output matches Alertmanager's.
  */
 export const ACK = '{{ template "__tocsin_ack" . }}';
@@ -75,9 +77,13 @@ export function ifEscalated(before: string, after: string): string {
   return `{{ if .RouteLabels.follow_up_of }}${before}{{ template "__tocsin_escalation" . }}${after}{{ end }}`;
 }
 
-/** The alerts that could not be delivered in time, between two separators; nothing if there are none. */
-export function ifMissed(before: string, after: string): string {
-  return `{{ with tocsinMissed . }}${before}{{ . }}${after}{{ end }}`;
+/**
+ * What "resolved" does not convey: the alerts that could not be delivered in time, and those that are no longer reported. Each note
+ * is between two separators, and omitted without such alerts.
+ */
+export function endNotes(before: string, after: string): string {
+  const note = (name: string): string => `{{ with ${name} . }}${before}{{ . }}${after}{{ end }}`;
+  return note('tocsinMissed') + note('tocsinExpired');
 }
 
 /** Builds a template source from bodies by name. */

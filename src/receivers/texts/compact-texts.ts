@@ -1,7 +1,6 @@
-import { endsInExpiry, isExpired } from '../../alerts/expiry.ts';
+import { endsInExpiry } from '../../alerts/expiry.ts';
 import type { Notification } from '../../notify/notifier.ts';
-import { expiryNote } from '../../templates/translations/expiry-note.ts';
-import { translationOf } from '../../templates/translations/translations.ts';
+import { expiryLine } from '../../templates/translations/expiry-note.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
 import { compactMessage, compactPreview } from './compact-message.ts';
 import { groupTitle, summarizeGroup } from './group-summary.ts';
@@ -25,7 +24,7 @@ export function compactTexts(
     if (layout === undefined || !isGenerated(template)) return undefined;
     const { markup, title = '' } = layout;
     const summary = summarizeGroup(notification, externalUrl);
-    const expiry = expiryLine(notification, templates);
+    const expiry = expiryLine(notification.alerts, notification, templates.zones);
     const group = { ...summary, expiry, ...(layout.hasLinkButtons && NO_LINKS) };
     return compactMessage(group, { markup, withTitle: !isGenerated(title), fits });
   };
@@ -48,13 +47,4 @@ export function compactTexts(
         ? literal(compactPreview(summarizeGroup(notification, externalUrl)), markup)
         : templates.preview(template),
   };
-}
-
-/** `2 no longer reported. Last received …`; empty if no alert has expired. */
-function expiryLine(notification: Notification, { zones }: TemplateTexts): string {
-  const expired = notification.alerts.filter(isExpired);
-  if (expired.length === 0) return '';
-  const t = translationOf(notification);
-  const count = t.count(expired.length, t.states.expired);
-  return count + t.sentenceSeparator + expiryNote(expired, notification, zones);
 }

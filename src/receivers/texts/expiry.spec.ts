@@ -1,4 +1,4 @@
-import { expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { lifetimeMs } from '../../alerts/alert.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import type { TextProfile, Texts } from '../templating.ts';
@@ -75,4 +75,38 @@ it("marks an expiry in a compact email subject, but not in Alertmanager's", () =
   const subject = (texts: Texts): string => texts.title('{{ template "email.default.subject" . }}');
   expect(render(single, subject)).toBe('[EXPIRED:1, RESOLVED:0] Down');
   expect(render(single, subject, { isCompact: false })).toMatch(/^\[RESOLVED\] Down/);
+});
+
+describe.each([
+  'discord.default.message',
+  'mattermost.default.text',
+  'msteams.default.text',
+  'msteamsv2.default.text',
+  'rocketchat.default.text',
+  'slack.default.text',
+  'telegram.default.message',
+  'webex.default.message',
+  'wechat.default.message',
+])('%s', (name) => {
+  const note =
+    '1 no longer reported. Last received Friday 2 January 03:04 UTC, without a recovery. The sender may be down.';
+  const textOf = (notification: Notification, maxLength = Infinity): string =>
+    render(
+      notification,
+      (texts) => texts.message(`{{ template "${name}" . }}`, (text) => text.length <= maxLength),
+      { isCompact: false },
+    );
+
+  it('has a line about the alerts that are no longer reported', () => {
+    expect(textOf(mixed).split('\n')).toContain(note);
+  });
+
+  it('keeps that line if the size limit omits those alerts', () => {
+    const firing = Array.from({ length: 50 }, (_, i) => aFlushedAlert('firing', { id: `${i}` }));
+    expect(textOf(aNotification({ alerts: [...firing, expired] }), 1500)).toContain(note);
+  });
+
+  it('has no such line after a recovery', () => {
+    expect(textOf(aNotification({ alerts: [recovered] }))).not.toContain('no longer reported');
+  });
 });

@@ -39,6 +39,7 @@ describe.each<[string, (notification: Notification) => string, string]>([
   ['email', render((texts) => texts.htmlMessage(call('email.default.html'))), CHINESE],
   ['Slack', render(slack), ENGLISH],
   ['Rocket.Chat', render(message(call('rocketchat.default.text'))), ENGLISH],
+  ['Teams', render(message(call('msteamsv2.default.text'))), ENGLISH],
   ['WeChat', render(message(call('wechat.default.message'))), ENGLISH],
   ['a compact message', render(slack, true), CHINESE],
   ['the plain-text fallback', render(message('{{ index .Alerts 9 }}')), CHINESE],

@@ -43,5 +43,6 @@ export const FUNCTION_DOCS: Readonly<Record<string, string>> = {
   tocsinVisible: INTERNAL,
   tocsinCaptions: INTERNAL,
   tocsinMissed: INTERNAL,
+  tocsinExpired: INTERNAL,
   tocsinSplitLabelDump: INTERNAL,
 };

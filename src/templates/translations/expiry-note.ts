@@ -1,4 +1,4 @@
-import { lastReceiptIfExpired } from '../../alerts/expiry.ts';
+import { isExpired, lastReceiptIfExpired } from '../../alerts/expiry.ts';
 import type { NotifiedAlert } from '../../alerts/urgency.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import { GoTime } from '../time/go-time.ts';
@@ -17,4 +17,13 @@ export function expiryNote(alerts: readonly NotifiedAlert[], locale: Locale, zon
   const zone = zones.load(locale.timeZone ?? 'UTC');
   const t = translationOf(locale);
   return t.expiry(t.time(GoTime.ofMillis(Math.floor(lastMs), 0, zone)));
+}
+
+/** `2 no longer reported. Last received …`; empty if no alert has expired. */
+export function expiryLine(alerts: readonly NotifiedAlert[], locale: Locale, zones: Zones): string {
+  const expired = alerts.filter(isExpired);
+  if (expired.length === 0) return '';
+  const t = translationOf(locale);
+  const count = t.count(expired.length, t.states.expired);
+  return count + t.sentenceSeparator + expiryNote(expired, locale, zones);
 }

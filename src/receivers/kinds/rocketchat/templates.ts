@@ -1,8 +1,8 @@
 import {
   ALERTMANAGER,
   defineTemplates,
+  endNotes,
   ifEscalated,
-  ifMissed,
   LINK,
   SUBJECT,
 } from '../../../templates/shared-templates.ts';
@@ -14,7 +14,7 @@ export const templates = defineTemplates({
   'rocketchat.default.emoji': '',
   'rocketchat.default.iconurl': '',
   'rocketchat.default.text':
-    ifMissed('', '\n') +
+    endNotes('', '\n') +
     ifEscalated('', '\n') +
     '{{ with .RouteLabels.ack_url }}[Acknowledge]({{ . }}){{ end }}',
 });

@@ -2,8 +2,8 @@ import {
   ALERTMANAGER,
   COLOR,
   defineTemplates,
+  endNotes,
   ifEscalated,
-  ifMissed,
   LINK,
   SUBJECT,
 } from '../../../templates/shared-templates.ts';
@@ -19,7 +19,7 @@ export const templates = defineTemplates({
   'slack.default.iconemoji': '',
   'slack.default.iconurl': '',
   'slack.default.text':
-    ifMissed('', '\n') +
+    endNotes('', '\n') +
     ifEscalated('', '\n') +
     '{{ with .RouteLabels.ack_url }}<{{ . }}|Acknowledge>{{ end }}',
   'slack.default.footer': '',
