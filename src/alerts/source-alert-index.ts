@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Alert } from './alert.ts';
 import { AlertStore } from './alert-store.ts';
-import { storedIdentity } from './source-identity.ts';
+import { sourceOfIdentity, storedIdentity } from './source-identity.ts';
 
 type Index = Map<string, Set<LabelSet>>;
 
@@ -20,6 +20,11 @@ export class SourceAlertIndex {
   #isBuilt = false;
 
   constructor(private readonly store: AlertStore) {}
+
+  has(identity: string): boolean {
+    this.#build();
+    return this.#byIdentity.has(identity);
+  }
 
   /** Several alerts have one identity after a label change, or if replicas received different messages. */
   withIdentity(identity: string): Alert[] {
@@ -64,7 +69,7 @@ export class SourceAlertIndex {
     const identity = storedIdentity(alert);
     if (identity !== '') {
       change(this.#byIdentity, identity, alert.labels);
-      change(this.#bySource, identity.slice(0, identity.indexOf('/')), alert.labels);
+      change(this.#bySource, sourceOfIdentity(identity), alert.labels);
     } else if (alert.timeout) {
       change(this.#bySource, UNIDENTIFIED, alert.labels);
     }

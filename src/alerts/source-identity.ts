@@ -11,3 +11,7 @@ export const ID_ANNOTATION = 'source_alert_id';
 export function storedIdentity(alert: Pick<Alert, 'annotations'>): string {
   return alert.annotations.get(ID_ANNOTATION);
 }
+
+export function sourceOfIdentity(identity: string): string {
+  return identity.slice(0, identity.indexOf('/'));
+}

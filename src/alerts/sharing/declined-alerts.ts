@@ -57,7 +57,7 @@ export class DeclinedAlerts {
     if (summary.status === 'expired' || summary.firing.hasEnded)
       return alerts.merge({ summary }, skewMs);
     const known = this.#declined.get(summary.key);
-    if (known === undefined && !alerts.admitCopy()) return false;
+    if (known === undefined && !alerts.admission.admit()) return false;
     if (known !== undefined && known.copy.summary.version > summary.version) return true;
     const holder =
       peer === undefined ? (known?.holder ?? { missingSinceMs: clock.monotonic() }) : { peer };

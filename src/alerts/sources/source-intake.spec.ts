@@ -13,6 +13,7 @@ import { LabelInterner } from '../../labels/interner.ts';
 import type { AlertSharing } from '../sharing/alert-sharing.ts';
 import type { StringMap } from './source-alert.ts';
 import { SourceAlertIndex } from '../source-alert-index.ts';
+import { SourceReserve } from '../source-reserve.ts';
 import { noHeapLimit } from '../testing/heap-limit.ts';
 import { SourceIntake } from './source-intake.ts';
 import {
@@ -44,10 +45,13 @@ function start(perNameLimit = 0, previous?: AlertStore): void {
   );
   store.restore(previous?.values() ?? [], clock.now());
   const slices = new TimeSlices(clock);
+  const heapLimit = noHeapLimit();
+  const index = new SourceAlertIndex(store);
   intake = new SourceIntake(
     store,
-    noHeapLimit(),
-    new SourceAlertIndex(store),
+    heapLimit,
+    new SourceReserve(heapLimit, index),
+    index,
     stub<AlertSharing>({ replicate: () => Promise.resolve() }),
     interner,
     metrics,

@@ -17,6 +17,7 @@ import { CHANGED_AT_ANNOTATION, storedChangedAtMs } from './identity.ts';
 import type { SourceConfig } from './schema.ts';
 import type { IncomingAlert } from './source.ts';
 import { SourceAlertIndex } from '../source-alert-index.ts';
+import { SourceReserve } from '../source-reserve.ts';
 import { StoredAlerts } from './stored-alerts.ts';
 
 /** SNS retries a delivery for at most an hour. */
@@ -53,6 +54,7 @@ export class SourceIntake {
   constructor(
     private readonly store: AlertStore,
     private readonly heapLimit: HeapLimit,
+    private readonly reserve: SourceReserve,
     private readonly index: SourceAlertIndex,
     private readonly sharing: AlertSharing,
     private readonly interner: LabelInterner,
@@ -125,19 +127,24 @@ export class SourceIntake {
     request: SourceRequest,
     updated: Set<LabelSet>,
   ): Steps<Rejections> {
-    const { store, index, heapLimit, clock, metrics } = this;
+    const { store, index, clock, metrics } = this;
     const nowMs = clock.now();
     const stored = new StoredAlerts({ source, store, index, nowMs });
     for (const alert of this.#collected) stored.add(alert);
     const batch = { ...request, source, stored, updated, nowMs };
     const rejected = { heapLimit: 0, alertLimit: 0 };
     yield* forEachInSteps(alerts, (alert) => {
-      if (heapLimit.isReached() && !this.#isKnown(alert, stored)) rejected.heapLimit++;
+      if (!this.#admit(alert, stored)) rejected.heapLimit++;
       else if (!this.#apply(alert, batch)) rejected.alertLimit++;
     });
     const resolved = alerts.filter(({ status }) => status === 'resolved').length;
     metrics.received(alerts.length - resolved, resolved);
     return rejected;
+  }
+
+  #admit(incoming: IncomingAlert, stored: StoredAlerts): boolean {
+    if (!this.heapLimit.isReached() || this.#isKnown(incoming, stored)) return true;
+    return this.reserve.admit(incoming.identity);
   }
 
   /** Whether the message refers to a stored alert, possibly with other labels. Interns nothing. */

@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import { AlertStore } from '../../alerts/alert-store.ts';
+import { PAGE_SOURCE, pageAlert } from '../../alerts/sources/manual-page.ts';
+import { SourceIntake } from '../../alerts/sources/source-intake.ts';
 import { zabbix } from '../../alerts/sources/testing/messages.ts';
 import { AlertIntake } from '../../api/ingestion/alert-intake.ts';
 import { Logger } from '../../base/logger.ts';
@@ -12,6 +14,8 @@ import { type ClusterReplica, TestCluster } from '../testing/test-cluster.ts';
 
 const HOUR = 3_600_000;
 const FULL = (): number => 0.9;
+/** Where a storm stops: new alerts are rejected, but the reserve for sources is free. */
+const STORM = (): number => 0.72;
 const PROBLEM = zabbix({ event_id: '1', event_name: 'Disk' });
 
 let cluster: TestCluster;
@@ -36,8 +40,25 @@ function post(names: readonly string[], target = replica): void {
   finish(target.parts.app.get(AlertIntake).acceptInSteps(JSON.stringify(alerts), HOUR));
 }
 
-async function postToSource(body: unknown): Promise<void> {
-  await Promise.all([replica.postToSource('zabbix', body), cluster.advance(1500)]);
+async function postToSource(body: unknown, target = replica): Promise<void> {
+  await Promise.all([target.postToSource('zabbix', body), cluster.advance(1500)]);
+}
+
+/** Posts one alert for each name in a single request. */
+async function postAs(
+  source: string,
+  names: readonly string[],
+  status: 'firing' | 'resolved' = 'firing',
+): Promise<void> {
+  const alerts = names.map((id) => ({
+    ...pageAlert({ schedule: 'ops', id, message: id, by: 'Ann' }, { alertname: id }),
+    identity: `${source}/id/${id}`,
+    status,
+  }));
+  const intake = replica.parts.app.get(SourceIntake);
+  const accepted = intake.accept({ ...PAGE_SOURCE, name: source }, alerts);
+  await Promise.all([accepted.catch(() => undefined), cluster.advance(1500)]);
+  await accepted;
 }
 
 async function rejectedFrom(origin: string): Promise<number | undefined> {
@@ -86,7 +107,45 @@ describe('API v2 at the heap limit', () => {
   });
 });
 
-describe('a source at the heap limit', () => {
+describe('a source during a storm', () => {
+  it('is notified while API v2 rejects new alerts', async () => {
+    heap.live = STORM;
+    expect(() => post(['New'])).toThrow('heap limit reached');
+    await postToSource(PROBLEM);
+    await cluster.advance(10_000);
+    expect(cluster.notified).toEqual(['Disk firing']);
+  });
+
+  it('can add an alert however many it had before', async () => {
+    await postAs('busy', storm(150));
+    heap.live = STORM;
+    await postAs('busy', ['New']);
+    expect(replica.firingNames).toContain('New');
+  });
+
+  it('gets no error for the resolution of an unknown alert', async () => {
+    heap.live = STORM;
+    await expect(postAs('quiet', ['Unknown'], 'resolved')).resolves.toBeUndefined();
+  });
+
+  it('cannot use up the reserve of manual pages', async () => {
+    heap.live = STORM;
+    await expect(postAs('noisy', storm(150))).rejects.toThrow('50 of 150 alerts rejected');
+    await postAs(PAGE_SOURCE.name, ['Page']);
+    expect(replica.firingNames).toContain('Page');
+  });
+
+  it('regains its part of the reserve when its alerts have resolved', async () => {
+    heap.live = STORM;
+    await postAs('noisy', storm(100));
+    await postAs('noisy', storm(100), 'resolved');
+    await cluster.advance(60_000);
+    await postAs('noisy', ['New']);
+    expect(replica.firingNames).toEqual(['New']);
+  });
+});
+
+describe('a source that finds the reserve full', () => {
   it('cannot add an alert, but can change the labels of a known one and resolve it', async () => {
     await postToSource(PROBLEM);
     heap.live = FULL;
@@ -112,6 +171,18 @@ describe('a replica at the heap limit', () => {
     heap.live = () => 0;
     await cluster.advance(2000);
     expect(replica.firingNames).toEqual(['New']);
+  });
+
+  it('accepts the alert of a source from its peer, and notifies it if the peer fails', async () => {
+    const peer = await cluster.start('b');
+    await cluster.advance(15_000);
+    heap.live = STORM;
+    post(['New'], peer);
+    await postToSource(PROBLEM, peer);
+    await peer.kill();
+    expect(cluster.notified).toEqual([]);
+    await cluster.advance(60_000);
+    expect(cluster.notified).toEqual(['Disk firing']);
   });
 });
 
