@@ -12,7 +12,7 @@ import { loadConfig } from '../config/load.ts';
 import type { HttpClients } from '../http-client/http-clients.ts';
 import type { ChangeQueue } from '../state/change-queue.ts';
 import { AccessControl } from './access-control.ts';
-import type { BasicUsers } from './basic-users.ts';
+import { type BasicUsers, NO_BASIC_USERS } from './basic-users.ts';
 import { type Identity, namedIdentity } from './identity.ts';
 import { NO_SECRETS, readAccessSecrets } from './secrets.ts';
 import { testSessionStore } from './testing/session-store.ts';
@@ -49,7 +49,11 @@ interface StartOptions {
 /** A new replica. */
 function start(
   extensions: string,
-  { keys = ['a'], openGossipAddress, basicUsers = { hashes: () => passwords } }: StartOptions = {},
+  {
+    keys = ['a'],
+    openGossipAddress,
+    basicUsers = { hashes: () => passwords, fileError: () => undefined },
+  }: StartOptions = {},
 ): AccessControl {
   const access = new AccessControl(
     basicUsers,
@@ -115,7 +119,7 @@ describe('unauthenticated gossip', () => {
   });
 
   it('causes a warning with passwords alone, and none without them', () => {
-    start('', { ...open, basicUsers: { hashes: () => new Map() } });
+    start('', { ...open, basicUsers: NO_BASIC_USERS });
     expect(logger.lines).toEqual([]);
     start('', open);
     expect(JSON.stringify(logger.lines)).toContain('gossip is not authenticated');

@@ -4,6 +4,8 @@ import type { Secret } from '../base/secret.ts';
 export abstract class BasicUsers {
   /** The current bcrypt hashes by user name. */
   abstract hashes(): ReadonlyMap<string, Secret>;
+  /** Why the file is invalid, without secrets; undefined if it is valid. */
+  abstract fileError(): string | undefined;
 }
 
-export const NO_BASIC_USERS: BasicUsers = { hashes: () => new Map() };
+export const NO_BASIC_USERS: BasicUsers = { hashes: () => new Map(), fileError: () => undefined };

@@ -5,6 +5,7 @@ import { RouteTable } from '../api/http/route-table.ts';
 import { WebAuth } from '../api/web-auth/web-auth.ts';
 import { Rejections } from '../api/web-auth/rejections.ts';
 import { Passwords } from '../api/web-auth/passwords.ts';
+import { SavedUsers } from '../api/web-auth/saved-users.ts';
 import { WebConfigFile } from '../api/web-auth/web-config-file.ts';
 import { NodeWebFiles } from '../base/node/web-files.ts';
 import { requestToken } from '../alerts/sources/request-token.ts';
@@ -13,6 +14,7 @@ import { AuthenticatedUsers } from '../api/web-auth/authenticated-users.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import { AckLinks } from '../on-call/acknowledgements/links.ts';
+import type { Storage } from '../state/storage.ts';
 import type { Application } from './lifecycle.ts';
 import type { Options } from './options.ts';
 import type { TlsSettings } from '../api/http/secure-server.ts';
@@ -36,6 +38,10 @@ export function openWebConfig(
     clock,
     logger: logger.with({ component: 'web' }),
   });
+}
+
+export function savedUsersIn(storage: Storage, logger: Logger): SavedUsers {
+  return new SavedUsers(storage.file('web-users.json'), logger.with({ component: 'web' }));
 }
 
 export function webAccess(app: Application, file: WebConfigFile, options: Options): WebAccess {

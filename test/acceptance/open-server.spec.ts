@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { AccessFiles } from '../support/access.ts';
@@ -6,6 +7,8 @@ import { httpRequest } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
 const CONFIG = 'route: { receiver: nobody }\nreceivers: [{ name: nobody }]';
+/** The bcrypt hash of `secret`. */
+const HASH = '$2b$06$qPlNvhDv12A2PU6JGm8vnuczCTyQHl0cbeT2Vsz93Y73YOiDd6gaa';
 
 let cleanup: AsyncDisposableStack;
 let files: AccessFiles;
@@ -32,6 +35,22 @@ it('warns at startup that access control was removed', async () => {
   expect(guarded.program.output).not.toContain('access control is disabled');
   const open = await start([]);
   await logs(open, 'level=WARN msg="access control is disabled');
+});
+
+it('keeps its passwords if the web configuration file is empty after a restart', async () => {
+  files.write('users.yml', `basic_auth_users: { alice: ${HASH} }`);
+  const flags = [`--web.config.file=${join(files.directory, 'users.yml')}`];
+  const first = await start(flags);
+  const saved = join(files.directory, 'data/tocsin/web-users.json');
+  await eventually(() => existsSync(saved), 'the saved users');
+  await first.stop();
+  files.write('users.yml', '');
+  const url = `${(await start(flags)).url}/api/ext/v1/status`;
+  expect((await httpRequest(url)).status).toBe(401);
+  const headers = { authorization: `Basic ${btoa('alice:secret')}` };
+  expect(await (await fetch(url, { headers })).json()).toMatchObject({
+    config: { webFileError: expect.stringContaining('the file is empty') },
+  });
 });
 
 it('warns about an ignored document in the web configuration', async () => {

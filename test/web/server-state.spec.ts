@@ -17,16 +17,22 @@ silence_rules: { comment_pattern: '\\S' }
 
 jest.setTimeout(60_000);
 const directory = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
+const webFile = join(directory, 'web.yml');
 const browser = new TestBrowser();
 let world: World;
 
 beforeAll(async () => {
   const file = join(directory, 'tocsin.yml');
   writeFileSync(file, FILE);
+  writeFileSync(webFile, '');
   // Nothing listens on this port.
   const database = `postgres://tocsin@127.0.0.1:${await freePort()}/tocsin`;
   world = await World.start({
-    flags: [`--config.extensions=${file}`, `--storage.url=${database}`],
+    flags: [
+      `--config.extensions=${file}`,
+      `--storage.url=${database}`,
+      `--web.config.file=${webFile}`,
+    ],
   });
   await world.post([{ labels: { alertname: 'Watchdog', cluster: 'eu-1', severity: 'info' } }]);
 }, 60_000);
@@ -38,6 +44,15 @@ afterAll(async () => {
 });
 
 describe('the web UI shows', () => {
+  it('an invalid web configuration file on the status page', async () => {
+    writeFileSync(webFile, 'basic_auth_user: {}');
+    const { page } = await browser.open(world.at('#/status'));
+    await page.getByText('Web configuration file not applied').waitFor();
+    await page.getByText('field basic_auth_user not found').waitFor();
+    writeFileSync(webFile, '');
+    await page.close();
+  });
+
   it('a warning on every page during a database outage, and the cause on the status page', async () => {
     const { page } = await browser.open('about:blank');
     // The server's clock is a minute further on.

@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
+import { decoyOf } from './bcrypt-hash.ts';
+import { SavedUsers } from './saved-users.ts';
 import { CERTIFICATE, KEY, OTHER_KEY } from './testing/certificates.ts';
 import { WebConfigFile } from './web-config-file.ts';
 
@@ -107,5 +109,120 @@ describe('the active web settings', () => {
   it('are unrestricted without a file', () => {
     const { config, tls } = open('').current;
     expect([config.users.size, tls]).toEqual([0, undefined]);
+  });
+});
+
+const hashOf = (password: string): string => `$2b$04$${password.padEnd(53, 'x')}`;
+const [ALICE, BOB] = [hashOf('alice'), hashOf('bob')];
+const withUsers = (users: object, rest = {}): string =>
+  JSON.stringify({ basic_auth_users: users, ...rest });
+
+function usersOf(file: WebConfigFile): Record<string, string> {
+  const users = file.current.config.users.entries();
+  return Object.fromEntries(users.map(([name, hash]) => [name, hash.reveal()]));
+}
+
+async function edit(file: WebConfigFile, text: string): Promise<Record<string, string>> {
+  texts.set('/w', text);
+  await clock.advance(250);
+  return usersOf(file);
+}
+
+describe('the users', () => {
+  let file: WebConfigFile;
+
+  beforeEach(() => {
+    texts.set('/w', withUsers({ alice: ALICE, bob: BOB }));
+    file = open();
+  });
+
+  it.each([
+    ['an unknown key', { nonsense: 1 }],
+    ['a missing certificate', { tls_server_config: { cert_file: 'none', key_file: 'k' } }],
+    ['TLS, which needs a restart', { tls_server_config: { cert_file: 'c', key_file: 'k' } }],
+  ])('follow a file that has %s', async (_name, rest) => {
+    const users = { alice: hashOf('new') };
+    expect(await edit(file, withUsers(users, rest))).toEqual(users);
+    expect(file.error).toBeDefined();
+  });
+
+  it.each(['typo', null, { nested: 1 }])('keep their password if its hash is %j', async (alice) => {
+    expect(await edit(file, withUsers({ alice }))).toEqual({ alice: ALICE });
+  });
+
+  it('are all removed if only a new one with an invalid hash is left', async () => {
+    expect(await edit(file, withUsers({ carol: 'typo' }))).toEqual({ carol: decoyOf([]) });
+  });
+
+  it.each(['', '\n', 'basic_auth_users: { alice: [', withUsers({}, { nonsense: 1 })])(
+    'stay if the file is %j',
+    async (text) => {
+      expect(await edit(file, text)).toEqual({ alice: ALICE, bob: BOB });
+      expect(file.error).toBeDefined();
+    },
+  );
+
+  it.each(['basic_auth_users: {}', '# basic_auth_users:'])('are removed by %j', async (text) => {
+    await edit(file, '');
+    expect(await edit(file, text)).toEqual({});
+    expect(file.error).toBeUndefined();
+  });
+});
+
+describe('an empty file at startup', () => {
+  let saved: string | undefined;
+  let writes: number;
+
+  function save(text: string): Promise<void> {
+    [saved, writes] = [text, writes + 1];
+    return Promise.resolve();
+  }
+
+  function start(path = '/w', write = save): WebConfigFile {
+    const file = open(path);
+    file.useSavedUsers(new SavedUsers({ read: () => saved, write }, logger));
+    return file;
+  }
+
+  function startEmpty(path = '/w'): WebConfigFile {
+    texts.set(path, '');
+    return start(path);
+  }
+
+  beforeEach(() => {
+    [saved, writes] = [undefined, 0];
+    texts.set('/w', withUsers({ alice: ALICE, bob: BOB }));
+  });
+
+  it('is valid if the server had no passwords, as with the Prometheus Operator', () => {
+    const file = startEmpty();
+    expect([usersOf(file), file.error, writes, logger.lines]).toEqual([{}, undefined, 0, []]);
+  });
+
+  it('keeps the last users through every restart', async () => {
+    await edit(start(), withUsers({ alice: ALICE }));
+    for (const file of [startEmpty(), startEmpty()]) {
+      expect(usersOf(file)).toEqual({ alice: ALICE });
+      expect(file.error).toContain('basic_auth_users: {}');
+    }
+    expect(writes).toBe(2);
+  });
+
+  it('does not revive users that were removed on purpose', async () => {
+    await edit(start(), 'basic_auth_users: {}');
+    expect(usersOf(startEmpty())).toEqual({});
+  });
+
+  it('does not get the users of another file', () => {
+    start();
+    expect(usersOf(startEmpty('/operator'))).toEqual({});
+  });
+
+  it('does not fail if the saved users are corrupt or cannot be written', async () => {
+    saved = '{';
+    const file = start('/w', () => Promise.reject(new Error('disk full')));
+    await clock.advance(0);
+    expect(usersOf(file)).toEqual({ alice: ALICE, bob: BOB });
+    expect(logger.lines.map(({ level }) => level)).toEqual(['warn', 'warn']);
   });
 });

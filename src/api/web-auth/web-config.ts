@@ -3,11 +3,12 @@ import { bool, integer, map, object } from '../../base/schema/schema.ts';
 import { optional, readTree, secretText, text, transform } from '../../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema } from '../../base/schema/schema.ts';
 import { goDuration } from '../../base/schema/formats.ts';
-import type { Secret } from '../../base/secret.ts';
+import { isTreeMap, Scalar } from '../../base/schema/scalar.ts';
+import { Secret } from '../../base/secret.ts';
 import { ProblemLocator } from '../../config/problem-locator.ts';
 import { ConfigError, type ConfigWarning } from '../../config/problem.ts';
 import { readYaml } from '../../base/yaml/document.ts';
-import { hashProblem } from './bcrypt-hash.ts';
+import { decoyOf, hashProblem } from './bcrypt-hash.ts';
 import { resolveServerTls, serverTlsSchema } from './server-tls-schema.ts';
 import type { ServerTls } from './server-tls.ts';
 import { HTTP2_CIPHERS } from './tls-names.ts';
@@ -88,6 +89,23 @@ export function loadWebConfig({
     throw new ConfigError(problems.sort((a, b) => a.line - b.line || a.column - b.column));
   }
   return loaded;
+}
+
+/**
+ * The users that apply while the file is invalid, so that a mistake elsewhere does not keep a removed user or password. A user
+ * with an invalid hash keeps the previous password, because a typo must not lock out a sender of alerts.
+ *
+ * Returns `previous` if no user is readable, because an empty map disables authentication.
+ */
+export function usersOfInvalidFile(raw: string, previous: WebConfig['users']): WebConfig['users'] {
+  const { tree, problems } = readYaml(raw);
+  const listed = problems.length === 0 && isTreeMap(tree) ? tree['basic_auth_users'] : undefined;
+  const entries = Object.entries(isTreeMap(listed) ? listed : {}).map(([name, node]) => {
+    const isValid = node instanceof Scalar && hashProblem(node.text) === undefined;
+    const hash = isValid ? new Secret(node.text) : previous.get(name);
+    return [name, hash ?? new Secret(decoyOf([]))] as const;
+  });
+  return entries.length > 0 ? new Map(entries) : previous;
 }
 
 function fileShape() {

@@ -31,6 +31,7 @@ export function StatusPage(): ReactElement {
     <div className="page">
       <h1>{t('nav.status')}</h1>
       <ReloadFailures status={data} />
+      <WebFileError error={data.config.webFileError} />
       <ChangedFiles of={data.config.changedFiles} />
       <UnreadableFiles />
       <StorageProblems of={data.storage.problems} />
@@ -67,6 +68,18 @@ function ReloadFailures({ status }: { readonly status: StatusResponse }): readon
       </span>
     </WarningBox>
   ));
+}
+
+function WebFileError({ error }: { readonly error: string | undefined }): ReactElement | null {
+  const t = useT();
+  if (error === undefined) return null;
+  return (
+    <WarningBox className="warning-bad">
+      <strong>{t('status.webFileInvalid')}</strong>
+      <pre>{visibleText(error)}</pre>
+      <span className="soft">{t('status.webFileStillOld')}</span>
+    </WarningBox>
+  );
 }
 
 /** The other configuration warnings are only on the Routes page. */

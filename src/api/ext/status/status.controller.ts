@@ -1,4 +1,5 @@
 import { Get } from '@nestjs/common';
+import { BasicUsers } from '../../../access/basic-users.ts';
 import { AlertStore } from '../../../alerts/alert-store.ts';
 import { AlertSharing } from '../../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../../base/clock.ts';
@@ -34,6 +35,7 @@ export class StatusController {
     private readonly config: ActiveConfig,
     private readonly reloader: ConfigReloader,
     private readonly changedFiles: ChangedFiles,
+    private readonly basicUsers: BasicUsers,
     private readonly drift: ConfigDrift,
     private readonly cluster: ClusterConnection,
     private readonly sharing: AlertSharing,
@@ -52,6 +54,7 @@ export class StatusController {
   async get(): Promise<StatusResponse> {
     const buttons = await this.buttons.status();
     const changedFiles = await this.changedFiles.find();
+    const webFileError = this.basicUsers.fileError();
     const { lastReceivedAtMs } = this.store;
     const nowMs = this.clock.now();
     const { build, nodeVersion, startedAtMs } = this.server;
@@ -74,6 +77,7 @@ export class StatusController {
         text: configText,
         loadedAt: toTimestamp(loadedAtMs),
         ...(changedFiles.length > 0 && { changedFiles }),
+        ...(webFileError !== undefined && { webFileError }),
         lastReload: {
           at: toTimestamp(lastLoad.atMs),
           ...(lastLoad.error === undefined ? {} : { error: lastLoad.error }),

@@ -33,6 +33,9 @@ export const status = {
   'status.changed.main': 'The configuration file on disk differs from the running one.',
   'status.changed.extensions': 'The extensions file on disk differs from the running one.',
   'status.howToReload': 'To reload it, send SIGHUP to the server, or POST to /-/reload.',
+  'status.webFileInvalid': 'Web configuration file not applied',
+  'status.webFileStillOld':
+    'The previous settings are still active. Changes to users apply if the file has a readable list of them.',
   'status.reloadFailed': 'Last reload failed',
   'status.stillOld': 'Still running the configuration from',
   'status.database': 'Shared database',

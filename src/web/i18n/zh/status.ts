@@ -32,6 +32,9 @@ export const status = {
   'status.changed.main': '磁盘上的配置文件与正在运行的不一致。',
   'status.changed.extensions': '磁盘上的扩展文件与正在运行的不一致。',
   'status.howToReload': '要重新加载，请向服务器发送 SIGHUP，或向 /-/reload 发送 POST 请求。',
+  'status.webFileInvalid': 'Web 配置文件未生效',
+  'status.webFileStillOld':
+    '仍在使用之前的设置。如果文件中的用户列表可以读取，对用户的更改会生效。',
   'status.reloadFailed': '上次重新加载被拒绝',
   'status.stillOld': '仍在使用以下时间的配置：',
   'status.database': '共享数据库',
