@@ -120,7 +120,7 @@ function recordedEvidence(evidence: LogEvidence, listed: readonly LabelSet[]): R
   }
   return {
     integration: evidence.integration.name,
-    index: evidence.integration.index,
+    index: evidence.position,
     atMs: evidence.atMs,
     ...(evidence.sender !== undefined && { sender: evidence.sender }),
     ...(evidence.call && { callId: evidence.call.id }),

@@ -13,6 +13,7 @@ import {
 } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId, sentAtMs } from './log/log-entry.ts';
 import { NOTES } from './log/notes.ts';
+import { positionOf } from './log/slots.ts';
 import { muteActionOf } from './decision/mute-action.ts';
 import { type Integration, parseIntegrationName } from './notifier.ts';
 import { omittedPredicate } from './log/omitted-alerts.ts';
@@ -187,6 +188,7 @@ function evidenceOf(
     isUndeliveredCall(lastCall?.outcome) ? -Infinity : lastFiringAtMs(entry);
   const evidence = {
     integration,
+    position: positionOf(entry),
     atMs: sentAtMs(entry),
     sender: NOTES.sender.read(entry),
     isUnconfirmed: entry.unconfirmed !== undefined,

@@ -130,7 +130,7 @@ export class AlertFacts {
       return this.groups.current.evidence(route, groupKey).flatMap((evidence) => {
         const status = evidence.statusOf(labels);
         if (status === undefined || evidence.isCombined === true) return [];
-        const { name: integration, index } = evidence.integration;
+        const [integration, index] = [evidence.integration.name, evidence.position];
         const times = { atMs: evidence.atMs, lastAtMs: this.clock.now() };
         const request = {
           sender: evidence.sender,
