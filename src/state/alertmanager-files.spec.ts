@@ -1,11 +1,21 @@
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { writeStream } from './records/wire/stream.ts';
-import { readAlertmanagerFiles } from './alertmanager-files.ts';
+import { readAlertmanagerFiles, replaceFile } from './alertmanager-files.ts';
 import { exportState } from './export-state.ts';
 import { type AlertmanagerImport, importAlertmanagerFiles } from './import-alertmanager.ts';
 import { msToNs, type SilenceRecord } from './records/records.ts';
@@ -152,4 +162,22 @@ it('fails to export from a directory without a store', async () => {
   const to = join(directory, 'out');
   const attempt = exportState({ from: directory, to, force: false, unread });
   await expect(attempt).rejects.toThrow('state store not found');
+});
+
+describe('replaceFile', () => {
+  it('keeps a mode that the umask would restrict', async () => {
+    const file = join(directory, 'silences');
+    writeFileSync(file, 'old');
+    chmodSync(file, 0o666);
+    await replaceFile(file, Buffer.from('new'));
+    expect([readFileSync(file, 'utf8'), statSync(file).mode & 0o777]).toEqual(['new', 0o666]);
+  });
+
+  (process.getuid?.() === 0 ? it : it.skip)("keeps another user's file theirs", async () => {
+    const file = join(directory, 'silences');
+    writeFileSync(file, 'old');
+    chownSync(file, 1234, 5678);
+    await replaceFile(file, Buffer.from('new'));
+    expect(statSync(file)).toMatchObject({ uid: 1234, gid: 5678 });
+  });
 });
