@@ -1,16 +1,21 @@
 import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { ID_ANNOTATION } from '../alerts/source-identity.ts';
+import { pageAlert } from '../alerts/sources/manual-page.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { runTestCli } from '../cli/testing/run-cli.ts';
 import { historyFile, SqliteHistory } from '../history/sqlite/sqlite-history.ts';
 import { did } from '../history/testing/events.ts';
 import { encodeAlertmanagerFiles, writeAlertmanagerFiles } from '../state/alertmanager-files.ts';
+import type { AlertRow } from '../state/change.ts';
 import { readRecords } from '../state/export-state.ts';
 import { importAlertmanagerFiles } from '../state/import-alertmanager.ts';
+import { readLiveAlerts } from '../state/sqlite/read-store.ts';
 import { stateDirectory, stateFile } from '../state/state-files.ts';
-import { aSilence } from '../state/testing/changes.ts';
+import { anAlert, aSilence } from '../state/testing/changes.ts';
 import { openTestState } from '../state/testing/open-test-state.ts';
 import { copyState } from './copy-state.ts';
 
@@ -134,5 +139,57 @@ describe('a restore', () => {
     const stored = readRecords(path('data'), () => undefined);
     const options = { ...stored, directory: path('data'), isSalvaged: false };
     expect(importAlertmanagerFiles(options, new MemoryLogger()).silences).toEqual([]);
+  });
+});
+
+describe('a manual page', () => {
+  const { identity } = pageAlert({ schedule: 'ops', id: '1', message: 'Down', by: 'ann' }, {});
+  const rowOf = (id: number, alertname: string, source?: string): AlertRow => ({
+    ...anAlert(id).row,
+    labels: JSON.stringify({ alertname }),
+    annotations: JSON.stringify({ [ID_ANNOTATION]: source }),
+  });
+  const page = rowOf(1, 'ManualPage', identity);
+  const [beforePageMs, afterPageMs] = [page.times.starts - 1, page.times.starts + 1];
+
+  async function run(name: string, atMs: number, ...rows: AlertRow[]): Promise<void> {
+    const { store } = await openTestState(path(name));
+    const alerts = rows.map((row) => ({ kind: 'alert', row }) as const);
+    await store.commit([[{ kind: 'cleared' }, { kind: 'alive', atMs }, ...alerts]]);
+    await store.close();
+  }
+
+  const alertsOf = (name: string): AlertRow[] => [...readLiveAlerts(stateFile(path(name)))];
+
+  beforeEach(async () => {
+    await run('data', beforePageMs, page, rowOf(2, 'Resent'), rowOf(3, 'Zabbix', 'zabbix/id/9'));
+    await copy('data', 'backup');
+  });
+
+  it('is the only alert that is restored', async () => {
+    await copy('backup', 'restored');
+    expect(alertsOf('restored')).toMatchObject([page]);
+  });
+
+  it('is added once to a server that has started on an empty disk since', async () => {
+    const other = rowOf(page.id, 'Other');
+    await run('replacement', afterPageMs, other);
+    await copy('backup', 'replacement');
+    await copy('backup', 'replacement');
+    expect(alertsOf('replacement')).toMatchObject([other, { ...page, id: 2 }]);
+  });
+
+  it('stays resolved if the server has resolved it since the backup', async () => {
+    await run('data', afterPageMs);
+    await copy('backup', 'data');
+    expect(alertsOf('data')).toEqual([]);
+  });
+
+  it('that is unreadable does not prevent a backup', async () => {
+    {
+      using db = new DatabaseSync(stateFile(path('data')));
+      db.exec("UPDATE alert SET annotations = annotations || '}' WHERE id = 1");
+    }
+    expect(await copy('data', 'backup')).toMatch(/warning: .*manual pages.*Found 0 records/s);
   });
 });

@@ -11,7 +11,13 @@ import { copyStoredHistory } from '../history/copy-stored-history.ts';
 import { historyFile } from '../history/sqlite/sqlite-history.ts';
 import { ACKNOWLEDGEMENT_KIND } from '../on-call/acknowledgements/acknowledgement-kind.ts';
 import { expectCompleteBackup, writeBackup } from '../state/backup.ts';
-import type { Change, StoredRecords, StoredState } from '../state/change.ts';
+import {
+  type AlertRow,
+  type Change,
+  NOTHING_STORED,
+  type StoredRecords,
+  type StoredState,
+} from '../state/change.ts';
 import { readRecords } from '../state/export-state.ts';
 import { markersOfPresentFiles } from '../state/import-alertmanager.ts';
 import { openStorage } from '../state/open-storage.ts';
@@ -23,6 +29,7 @@ import { KnownVersions } from '../state/shared/known-versions.ts';
 import type { SharedDatabase } from '../state/shared/shared-database.ts';
 import type { Opening } from '../state/state-store.ts';
 import { StorageMetrics } from '../state/storage.metrics.ts';
+import { addManualPages, readManualPages } from './copy-manual-pages.ts';
 import { ACKNOWLEDGEMENTS_FILE, readAcknowledgementsFile } from './legacy/acknowledgements-file.ts';
 
 /** Records per database transaction. */
@@ -33,11 +40,12 @@ type OnUnreadable = StateCopy['unread'];
 /** A directory or database. Records stay encoded, so kinds that this release does not know are copied too. */
 interface RecordStore {
   read(): Promise<readonly EncodedRecord[]>;
-  /** The records must be newer than the stored ones. */
-  write(records: readonly EncodedRecord[]): Promise<void>;
+  /** The records must be newer than the stored ones. A database has no table for the manual pages. */
+  write(records: readonly EncodedRecord[], pages: readonly AlertRow[]): Promise<void>;
   /** Set if the store is new or a backup. A merge would keep the silences that the source has expired and deleted. */
   readonly replace?: (
     records: readonly EncodedRecord[],
+    pages: readonly AlertRow[],
     copyHistory: HistoryCopier,
   ) => Promise<Copied>;
   close(): Promise<void>;
@@ -48,18 +56,19 @@ type HistoryCopier = (to: string) => Promise<Copied>;
 /** Replaces a backup. Into any other store, merges the records, then the history, which may be large. */
 export const copyState: StateCopier = async ({ from, to, unread, reached }) => {
   const found = await readSource(from, unread);
+  const pages = isConnectionString(from) ? [] : readManualPages(from, unread);
   const copyHistory: HistoryCopier = (store) => copyStoredHistory(from, store, reached);
   const target = await (isConnectionString(to) ? openDatabase(to) : openDirectory(to, unread));
   try {
     if (target.replace !== undefined) {
-      const history = await target.replace(found, copyHistory);
+      const history = await target.replace(found, pages, copyHistory);
       return { records: { found: found.length, copied: found.length }, keptNewer: 0, history };
     }
     const known = new KnownVersions();
     const existing = await target.read();
     known.add(existing);
     const { records } = known.pendingWritesFor(found.map((record) => ({ kind: 'put', record })));
-    await target.write(records);
+    await target.write(records, pages);
     const keptNewer = countSuperseded(found, existing);
     const history = await copyHistory(to);
     return { records: { found: found.length, copied: records.length }, keptNewer, history };
@@ -138,19 +147,19 @@ async function openDirectory(directory: string, unread: OnUnreadable): Promise<R
         return [];
       }
     });
-  const replace: RecordStore['replace'] = (records, copyInto) => {
+  const replace: RecordStore['replace'] = (records, pages, copyInto) => {
     // Alertmanager's files may be left from the state that a restore discards.
     const markers = Array.from(markersOfPresentFiles(directory), ([name, value]): Change => ({
       kind: 'number',
       name,
       value,
     }));
-    const changes = [...changesOf(records), ...markers];
+    const changes = [...changesOf(records), ...addManualPages(pages, NOTHING_STORED), ...markers];
     return writeBackup(directory, store, changes, { fileOf: historyFile, copyInto });
   };
   return {
     read: () => Promise.resolve(recordsOf(directory, stored, unread)),
-    write: (records) => store.commit([changesOf(records)]),
+    write: (records, pages) => store.commit([changesOf(records), addManualPages(pages, stored)]),
     ...(!mayBelongToServer(directory, opening, stored) && { replace }),
     close: () => store.close(),
   };

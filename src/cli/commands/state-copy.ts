@@ -6,7 +6,7 @@ import { localTime } from '../times.ts';
 export const stateCopy = defineCommand({
   summary: 'Back up, restore, or copy state between data directories and PostgreSQL.',
   description:
-    'Copies all shared records, such as silences, the notification log and acknowledgements, then history and the audit log. A store is a --storage.path directory or a --storage.url. A directory that no server has run on, such as a backup, is replaced once the copy is complete. Any other store keeps its records, and the newer version wins; run the command again to resume an interrupted copy. Servers may keep running, except on a destination directory.',
+    'Copies all shared records, such as silences, the notification log and acknowledgements, then history and the audit log. Between directories, it also copies manual pages. A store is a --storage.path directory or a --storage.url. A directory that no server has run on, such as a backup, is replaced once the copy is complete. Any other store keeps its records, and the newer version wins; run the command again to resume an interrupted copy. Servers may keep running, except on a destination directory.',
   flags: {
     from: { valueName: 'store', description: 'Source store.', required: true },
     to: { valueName: 'store', description: 'Destination store.', required: true },

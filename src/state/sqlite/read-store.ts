@@ -1,10 +1,10 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../../base/errors.ts';
-import { NOTHING_STORED, type ProcessRun, type StoredState } from '../change.ts';
+import { type FoundAlert, NOTHING_STORED, type ProcessRun, type StoredState } from '../change.ts';
 import type { Opening } from '../state-store.ts';
 import { connectToRead, openSnapshot } from './connection.ts';
 import { fileIdOf, readToEnd, sizeOf } from './database-files.ts';
-import { lastRunOf, load, loadLive } from './load.ts';
+import { lastRunOf, load, loadAlerts, loadLive } from './load.ts';
 import { isInvalidContent } from './result-codes.ts';
 import { VERSION, versionOf } from './schema.ts';
 
@@ -37,6 +37,15 @@ export function readStore(path: string): FoundState {
 /** Reads a store that a server is writing; undefined if it is missing. @throws like `readStore` */
 export function readLiveStore(path: string): FoundState | undefined {
   return fileIdOf(path) === undefined ? undefined : readFrom(openSnapshot(path), path, loadLive);
+}
+
+/** Like `readLiveStore`, but only the alerts. */
+export function* readLiveAlerts(path: string): Generator<FoundAlert> {
+  if (fileIdOf(path) === undefined) return;
+  using db = openSnapshot(path);
+  // One transaction for all pages would block the server's commits.
+  if (db.isTransaction) db.exec('COMMIT');
+  yield* loadAlerts(db);
 }
 
 /** What is corrupt; undefined if nothing is. @throws the error of the file system */
