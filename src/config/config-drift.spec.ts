@@ -28,7 +28,7 @@ function start(name: string, clusterShareAlerts = true): { main: number; extensi
   const scheduler = new ClockScheduler(clock, logger);
   const drift = new ConfigDrift(
     stub<ConfigReloader>({ hashes }),
-    stub<AlertSharing>({ otherSitePeers: [] }),
+    stub<AlertSharing>({ otherSitePeers: [], sharesAcrossSitesWith: () => false }),
     new ClusterConnection(cluster),
     scheduler,
     testFlags({ clusterShareAlerts }),

@@ -14,6 +14,7 @@ import {
   equalityResponseSchema,
   PrivateEquality,
 } from '../cluster/link/private-equality.ts';
+import type { MemberHealth } from '../contract/cluster-health.ts';
 import { ConfigReloader } from './reloader.ts';
 
 const CHECK_INTERVAL_MS = MINUTE_MS;
@@ -65,8 +66,12 @@ export class ConfigDrift {
     scheduler.every('configuration drift', CHECK_INTERVAL_MS, () => this.#check(link, channel));
   }
 
-  /** Whether the peer's configuration differed at the last check: `persistent` once that has been logged. */
-  differenceOf(peer: string): 'recent' | 'persistent' | undefined {
+  /**
+   * Whether the peer's configuration differed at the last check: `persistent` once that has been logged. `receivers` does
+   * not wait for a check, because pages already reach the wrong team.
+   */
+  differenceOf(peer: string): MemberHealth['differentConfig'] {
+    if (this.sharing.sharesAcrossSitesWith(peer)) return 'receivers';
     if (!this.#differentPeers.includes(peer)) return undefined;
     return this.#warnAtMs === Infinity ? 'persistent' : 'recent';
   }

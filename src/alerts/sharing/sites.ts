@@ -5,6 +5,7 @@ import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { sameEndpoint } from '../../cluster/gossip/swim/validation.ts';
+import type { ConfiguredPeers } from '../../cluster/health/configured-peers.ts';
 import type { MemberDirectory } from '../../cluster/health/member-directory.ts';
 import type { Channel } from '../../cluster/link/channel.ts';
 import type { PeerLink } from '../../cluster/link/peer-link.ts';
@@ -16,6 +17,8 @@ import {
 
 /** How long replicas remain one site after a reload or a replacement has made their destinations differ. */
 const ROLLOUT_MS = 15 * MINUTE_MS;
+/** How often the rollout of another build is extended. */
+const RENEWAL_INTERVAL_MS = MINUTE_MS;
 const REQUEST_TIMEOUT_MS = MINUTE_MS;
 
 const requestCodec = jsonCodec(blindedPointSchema);
@@ -23,6 +26,7 @@ const responseCodec = jsonCodec(
   z.extend(equalityResponseSchema, {
     /** How much longer the responder counts the requester to its site. A replacement cannot know that by itself. */
     rolloutMs: z.number(),
+    build: z.optional(z.string()),
   }),
 );
 
@@ -32,6 +36,10 @@ interface Member {
   kind: 'unknown' | 'exempt' | 'same-site' | 'other-site';
   /** Infinity while it is a member with equal destinations. */
   sameSiteUntilMs: number;
+  /** Until when it may be a replacement whose predecessor still runs. */
+  readonly surgeUntilMs: number;
+  /** Another build may describe the same destinations differently, so a difference proves nothing. */
+  isOtherBuild?: boolean;
   leftAtMs?: number;
   isStale: boolean;
   comparison?: Promise<void> | undefined;
@@ -40,8 +48,12 @@ interface Member {
 export interface SitesOptions {
   readonly link: Pick<PeerLink, 'channel' | 'peers'>;
   readonly directory: Pick<MemberDirectory, 'current' | 'departed'>;
+  readonly configuredPeers: Pick<ConfiguredPeers, 'sharesNameWith'>;
+  /** This program's version and revision. */
+  readonly build: string;
   /** Called when the result of `isSameSite` may have become true. */
-  readonly onSameSite: () => void;
+  readonly onSameSite?: () => void;
+  readonly onOtherSite?: (peer: string) => void;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -89,6 +101,11 @@ export class Sites {
     return this.#members.get(peer)?.kind === 'other-site';
   }
 
+  /** Whether the peer belongs to another site, and an upgrade cannot be the reason. */
+  hasOtherDestinations(peer: string): boolean {
+    return this.isOtherSite(peer) && this.#members.get(peer)?.isOtherBuild === false;
+  }
+
   /** See `AlertSharing.setDestinations`. */
   setDestinations(destinations: string): void {
     if (!this.#destinations.set(destinations)) return;
@@ -110,6 +127,7 @@ export class Sites {
       } else if (member.isStale) {
         this.#compareAgain(name);
       } else if (member.kind === 'same-site') {
+        this.#extendUpgrade(name, member);
         this.#classify(name, member);
       } else if (member.kind === 'other-site' && this.#sameSiteUntilMs(name) > nowMs) {
         // A killed predecessor can be declared dead after its replacement has joined.
@@ -122,7 +140,8 @@ export class Sites {
     const sameSiteUntilMs = this.#members.get(peer)?.sameSiteUntilMs ?? -Infinity;
     // A flapping link can end before the comparison does, which must not merge two sites.
     const kind = this.isOtherSite(peer) ? 'other-site' : 'unknown';
-    this.#members.set(peer, { kind, sameSiteUntilMs, isStale: true });
+    const surgeUntilMs = this.#surgeUntilMs(peer);
+    this.#members.set(peer, { kind, sameSiteUntilMs, surgeUntilMs, isStale: true });
     // Only one side may notice a rejoin.
     this.#announceChange(peer);
   }
@@ -133,6 +152,15 @@ export class Sites {
     if (member === undefined) return;
     member.leftAtMs = this.#options.clock.monotonic();
     member.sameSiteUntilMs = Math.min(member.sameSiteUntilMs, member.leftAtMs + ROLLOUT_MS);
+  }
+
+  /** An upgrade or a rollback may take days. The peer learns of the extension from its next comparison. */
+  #extendUpgrade(peer: string, member: Member): void {
+    const untilMs = this.#options.clock.monotonic() + ROLLOUT_MS;
+    if (member.isOtherBuild !== true || untilMs - member.sameSiteUntilMs < RENEWAL_INTERVAL_MS)
+      return;
+    member.sameSiteUntilMs = untilMs;
+    this.#announceChange(peer);
   }
 
   #announceChange(peer: string): void {
@@ -162,6 +190,7 @@ export class Sites {
       const request = requestCodec.encode(this.#destinations.point);
       const data = await this.#channel.request(peer, request, REQUEST_TIMEOUT_MS);
       const response = responseCodec.decode(data);
+      member.isOtherBuild = response.build !== this.#options.build;
       const rolloutEndMs =
         this.#options.clock.monotonic() + Math.min(response.rolloutMs, ROLLOUT_MS);
       member.sameSiteUntilMs = this.#destinations.matches(peer, response)
@@ -172,34 +201,61 @@ export class Sites {
       member.isStale = !(error instanceof CodedError && error.code === 'link-remote');
       if (member.isStale) throw error;
       member.kind = 'exempt';
-      this.#options.onSameSite();
+      this.#options.onSameSite?.();
     }
   }
 
   async #respond(point: string, peer: string): Promise<Uint8Array> {
     const response = await this.#destinations.respond(peer, point);
-    const rolloutMs = this.#sameSiteUntilMs(peer) - this.#options.clock.monotonic();
-    return responseCodec.encode({ ...response, rolloutMs: Math.max(0, Math.floor(rolloutMs)) });
+    const { clock, build } = this.#options;
+    const rolloutMs = Math.max(0, Math.floor(this.#sameSiteUntilMs(peer) - clock.monotonic()));
+    return responseCodec.encode({ ...response, rolloutMs, build });
   }
 
   #classify(peer: string, member: Member): void {
-    const { clock, logger, onSameSite } = this.#options;
+    const { clock, onSameSite, onOtherSite } = this.#options;
     const kind = member.sameSiteUntilMs > clock.monotonic() ? 'same-site' : 'other-site';
     if (kind === member.kind) return;
     member.kind = kind;
-    if (kind === 'same-site') onSameSite();
-    else
-      logger.info('peer has different routes or receivers; declining its alerts', {
-        peer,
-        hint: 'behind a load balancer, use the same configuration or set --cluster.share-alerts',
-      });
+    if (kind === 'same-site') onSameSite?.();
+    else onOtherSite?.(peer);
   }
 
   /** Until when the peer belongs to this site if its destinations differ. */
   #sameSiteUntilMs(peer: string): number {
     const ownMs = this.#members.get(peer)?.sameSiteUntilMs ?? -Infinity;
     const inheritedMs = this.#predecessorOf(peer)?.sameSiteUntilMs ?? -Infinity;
-    return Math.min(Math.max(ownMs, inheritedMs), this.#options.clock.monotonic() + ROLLOUT_MS);
+    const untilMs = Math.max(ownMs, inheritedMs, this.#siblingUntilMs(peer));
+    return Math.min(untilMs, this.#options.clock.monotonic() + ROLLOUT_MS);
+  }
+
+  /**
+   * A replica that joins before its predecessor leaves has only the name of its service in common with it. DNS can list
+   * it later than it joins.
+   */
+  #siblingUntilMs(peer: string): number {
+    const { directory, configuredPeers, clock } = this.#options;
+    const untilMs = this.#members.get(peer)?.surgeUntilMs ?? -Infinity;
+    if (untilMs <= clock.monotonic()) return -Infinity;
+    const isSibling = directory.current.some(
+      ({ member }) => member.name === peer && configuredPeers.sharesNameWith(member.endpoint),
+    );
+    return isSibling ? untilMs : -Infinity;
+  }
+
+  /**
+   * Sites can share a DNS name too, and a restart must not merge them. So only a replica that was running before the peer
+   * joined, and knows of no other site, takes it for a replacement. Several replacements can join at the same time.
+   */
+  #surgeUntilMs(peer: string): number {
+    const { directory, clock } = this.#options;
+    const known = directory.current.find(({ member }) => member.name === peer);
+    const isOnlySite = this.#members
+      .entries()
+      .every(([name, each]) => this.isSameSite(name) || each.surgeUntilMs > clock.monotonic());
+    return known?.isNewcomer === true && isOnlySite
+      ? known.firstJoinedAtMs + ROLLOUT_MS
+      : -Infinity;
   }
 
   /** With several sites, the next member to join may belong to any of them, so only the same address counts. */

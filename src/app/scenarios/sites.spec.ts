@@ -248,6 +248,20 @@ describe('two sites', () => {
   });
 });
 
+it('replicas that differ only in how they connect are one site', async () => {
+  const filesOf = (zone: string): Files => ({
+    main: mainFile(`url: 'http://pager/team', http_config: { proxy_url: 'http://${zone}:3128' }`),
+    extensions: '',
+  });
+  const a = await start('a', 'team', { files: filesOf('zone-a') });
+  const b = await start('b', 'team', { files: filesOf('zone-b') });
+  await cluster.advance(15_000);
+  fire(a, ['Outage']);
+  fire(b, ['Disk']);
+  await cluster.advance(MINUTE);
+  expect(notified).toEqual(['team: Outage firing']);
+});
+
 describe('an edited receiver', () => {
   /** Each replacement has the name and address of its predecessor, or new ones. */
   describe.each([

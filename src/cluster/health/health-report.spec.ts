@@ -194,6 +194,11 @@ describe('members', () => {
     ]);
   });
 
+  it('degrade the cluster with different receivers on one database', async () => {
+    const [a] = await startPair([ip(1)]);
+    expect(health(a, 'receivers').state).toBe('degraded');
+  });
+
   it('report a lasting clock skew', async () => {
     const replicas = new TestNetwork('database');
     ({ clock } = replicas);

@@ -47,7 +47,8 @@ export function healthReport(sources: HealthSources): ClusterHealth {
 }
 
 function hasProblem({ failure, clockSkewMs, differentConfig }: MemberHealth): boolean {
-  return failure !== undefined || clockSkewMs !== undefined || differentConfig === 'persistent';
+  const hasDrifted = differentConfig !== undefined && differentConfig !== 'recent';
+  return failure !== undefined || clockSkewMs !== undefined || hasDrifted;
 }
 
 function memberHealth(known: KnownMember, sources: HealthSources): MemberHealth {

@@ -18,6 +18,8 @@ interface Entry {
   state: 'member' | 'left' | 'failed';
   changedAtMs: number;
   readonly firstJoinedAtMs: number;
+  /** Whether it first joined after this replica's startup. */
+  readonly isNewcomer: boolean;
   /** When it last joined or responded to a probe. */
   lastContactMs: number;
   probeFailure?: Failure | undefined;
@@ -98,9 +100,15 @@ export class MemberDirectory {
       unreplaced.find((each) => sameEndpoint(each.member.endpoint, member.endpoint)) ??
       unreplaced.find(({ state }) => state !== 'member');
     if (predecessor !== undefined) predecessor.successor = member.name;
+    const isNewcomer = !this.#isStarting();
     // The members that a starting replica learns of can include its own crashed predecessor.
-    const lastContactMs = this.#isStarting() ? -Infinity : nowMs;
-    this.#entries.set(member.name, { ...joined, firstJoinedAtMs: nowMs, lastContactMs });
+    const lastContactMs = isNewcomer ? nowMs : -Infinity;
+    this.#entries.set(member.name, {
+      ...joined,
+      firstJoinedAtMs: nowMs,
+      isNewcomer,
+      lastContactMs,
+    });
   }
 
   updated(member: ClusterMember): void {

@@ -76,6 +76,11 @@ function MemberProblems({ of, self }: Props<MemberHealth>): ReactElement {
           <div>{t('remedy.config')}</div>
         </Problem>
       )}
+      {differentConfig === 'receivers' && (
+        <Problem title={t('cluster.differentReceivers', { name })}>
+          <div>{t('remedy.receivers')}</div>
+        </Problem>
+      )}
     </>
   );
 }

@@ -29,6 +29,7 @@ export const cluster = {
   'cluster.recentConfig':
     '{name} had a different configuration at the last check, which is normal during a rollout.',
   'cluster.differentConfig': '{name} has a different configuration',
+  'cluster.differentReceivers': '{name} has different routes or receivers',
 
   'loadBalancing.safe': 'Load balancing is safe: all members share alerts.',
   'loadBalancing.unsafe': 'Load balancing is not safe. Send every alert to every member.',
@@ -65,6 +66,8 @@ export const cluster = {
   'remedy.database':
     'Check that the replica is running, and that this server can reach its web port. If the address is wrong, set its --cluster.advertise-address.',
   'remedy.clock': 'Synchronize the clocks with NTP.',
+  'remedy.receivers':
+    'Replicas that share a database notify each other’s alerts, so a page can reach the wrong team. Finish the rollout, or load the same files on all replicas. If they must differ, set --no-cluster.share-alerts.',
   'remedy.config':
     'Load the same files on all replicas. If they must differ, set --no-cluster.share-alerts, or give each installation its own --cluster.label.',
 } as const;

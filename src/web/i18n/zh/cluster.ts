@@ -26,6 +26,7 @@ export const cluster = {
   'cluster.clockBehind': '{name} 的时钟比本机慢 {seconds} 秒',
   'cluster.recentConfig': '上次检查时 {name} 的配置与本机不同，这在滚动更新期间是正常的。',
   'cluster.differentConfig': '{name} 的配置与本机不同',
+  'cluster.differentReceivers': '{name} 的路由或接收者与本机不同',
 
   'loadBalancing.safe': '可以使用负载均衡：所有成员都共享告警。',
   'loadBalancing.unsafe': '暂不能使用负载均衡，请将每条告警发送给所有成员。',
@@ -61,6 +62,8 @@ export const cluster = {
   'remedy.database':
     '请确认该副本正在运行，且本机可以访问其 Web 端口。如果地址有误，请设置其 --cluster.advertise-address。',
   'remedy.clock': '请使用 NTP 同步时钟。',
+  'remedy.receivers':
+    '共用数据库的副本会为彼此的告警发送通知，因此通知可能发给错误的团队。请完成滚动更新，或在所有副本上加载相同的文件。如果必须不同，请设置 --no-cluster.share-alerts。',
   'remedy.config':
     '请在所有副本上加载相同的文件。如果必须不同，请设置 --no-cluster.share-alerts，或为每套部署设置不同的 --cluster.label。',
 };

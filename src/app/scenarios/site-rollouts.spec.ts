@@ -1,0 +1,137 @@
+import { beforeEach, describe, expect, it } from '@jest/globals';
+import { Sites } from '../../alerts/sharing/sites.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
+import { ClockScheduler } from '../../base/scheduler.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { TestNetwork } from '../../cluster/link/testing/test-network.ts';
+
+const SERVICE = { host: 'alerts-headless', port: 9094 };
+
+let network: TestNetwork;
+let replicas: Map<string, { cluster: Cluster; sites: Sites; scheduler: ClockScheduler }>;
+
+beforeEach(() => {
+  network = new TestNetwork('gossip');
+  replicas = new Map();
+});
+
+function start(name: string, destinations: string, build = '1.0.0'): void {
+  const { clock } = network;
+  const { cluster, logger } = network.create(name);
+  const { link, directory, configuredPeers } = cluster;
+  const sites = new Sites({ link, directory, configuredPeers, build, clock, logger });
+  const scheduler = new ClockScheduler(clock, logger);
+  sites.setDestinations(destinations);
+  scheduler.every('sites', 1000, () => sites.tick());
+  scheduler.start();
+  cluster.start();
+  replicas.set(name, { cluster, sites, scheduler });
+}
+
+async function kill(name: string): Promise<void> {
+  replicas.get(name)?.scheduler.stop();
+  await replicas.get(name)?.cluster.close();
+  replicas.delete(name);
+}
+
+const advance = (minutes: number): Promise<void> => network.clock.advance(minutes * MINUTE_MS);
+
+/** Such as `a declines b`. */
+function declined(): string[] {
+  return [...replicas]
+    .flatMap(([name, { sites }]) => sites.otherPeers.map((peer) => `${name} declines ${peer}`))
+    .sort();
+}
+
+describe('a replica with other destinations that joins while all members still run', () => {
+  /** Lists the replicas by the order of their first start. */
+  function listInDns(...positions: number[]): void {
+    network.dns.set(
+      SERVICE.host,
+      positions.map((position) => `10.0.0.${position}`),
+    );
+  }
+
+  beforeEach(async () => {
+    network.options = { peers: [SERVICE] };
+    listInDns(1);
+    start('a', 'old');
+    await advance(1);
+  });
+
+  it('belongs to the site for 15 minutes, once one DNS name lists both', async () => {
+    start('b', 'new');
+    await advance(1);
+    expect(declined()).toEqual(['a declines b', 'b declines a']);
+    listInDns(1, 2);
+    await advance(0.5);
+    expect(declined()).toEqual([]);
+    await advance(13);
+    expect(declined()).toEqual([]);
+    await advance(1);
+    expect(declined()).toEqual(['a declines b', 'b declines a']);
+  });
+
+  it('belongs to the site if another replacement has joined just before', async () => {
+    start('b', 'new');
+    await advance(0.1);
+    start('c', 'new');
+    await advance(0.1);
+    listInDns(1, 2, 3);
+    await advance(0.5);
+    expect(declined()).toEqual([]);
+  });
+
+  it('stays apart if it restarts a known site with the same DNS name', async () => {
+    listInDns(1, 2);
+    start('b', 'west');
+    await advance(16);
+    await kill('b');
+    await advance(1);
+    listInDns(1, 3);
+    start('c', 'west');
+    // Also once the departed member is forgotten.
+    for (let minute = 0; minute < 16; minute += 0.5) {
+      await advance(0.5);
+      expect(declined()).toEqual(['a declines c', 'c declines a']);
+    }
+  });
+});
+
+describe('a build that describes the same destinations differently', () => {
+  it('stays in the site throughout an upgrade and its rollback', async () => {
+    for (const name of ['a', 'b']) start(name, 'team');
+    await advance(1);
+    await kill('b');
+    start('b-upgraded', 'team, reworded', '1.1.0');
+    await advance(20);
+    expect(declined()).toEqual([]);
+    await kill('a');
+    start('a-upgraded', 'team, reworded', '1.1.0');
+    await advance(1);
+    await kill('b-upgraded');
+    start('b-rolled-back', 'team');
+    await advance(20);
+    expect(declined()).toEqual([]);
+  });
+
+  it('does not merge two sites', async () => {
+    for (const name of ['east', 'west']) start(name, name);
+    await advance(1);
+    await kill('west');
+    start('west-upgraded', 'west', '1.1.0');
+    await advance(3);
+    expect(declined()).toEqual(['east declines west-upgraded', 'west-upgraded declines east']);
+  });
+
+  it('is not reported as having other destinations', async () => {
+    start('a', 'team');
+    start('upgraded', 'team, reworded', '1.1.0');
+    start('edited', 'other team');
+    await advance(1);
+    const reported = ['upgraded', 'edited'].filter((peer) =>
+      replicas.get('a')?.sites.hasOtherDestinations(peer),
+    );
+    expect(reported).toEqual(['edited']);
+  });
+});
