@@ -25,11 +25,8 @@ export function groupMembers({ alerts, plan }: Evidence, alert: AlertHistory): A
   return alerts.filter((each) => keyOf(each) === keyOf(alert));
 }
 
-/**
- * When a mute may withhold the resolution of an alert's group. A time interval always does, and any other mute if an alert has
- * expired: it may cover an outage of the sender.
- */
-export function withheldPeriods(evidence: Evidence, alert: AlertHistory): Interval[] {
+/** The mutes under which an alert of the group has expired. They may cover an outage of the sender, so they keep the group open. */
+export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval[] {
   const { posts, contract } = evidence;
   const expiries = groupMembers(evidence, alert).flatMap(({ id, firing }) =>
     posts
@@ -40,7 +37,7 @@ export function withheldPeriods(evidence: Evidence, alert: AlertHistory): Interv
         evidence.conditions.expiryMs(post) + contract.boundMs,
       ]),
   );
-  return [...alert.offHours, ...alert.muted.possibly.filter((each) => overlapsAny(each, expiries))];
+  return alert.muted.possibly.filter((each) => overlapsAny(each, expiries));
 }
 
 /** The notifications of one integration that list an alert. */
@@ -87,17 +84,17 @@ export function notifiedPeriods(
 }
 
 /** Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved. */
-function unsentResolutionsMs(
-  evidence: Evidence,
-  { id, escalates, firing }: AlertHistory,
-): number[] {
+function unsentResolutionsMs(evidence: Evidence, alert: AlertHistory): number[] {
+  const { id, escalates, firing } = alert;
   const { contract, conditions } = evidence;
   const unreliable = [...conditions.receiverOutages('team/0'), ...contract.combined];
   return deliveriesOf(evidence, 'team/0', id)
     .filter((each) => each.resolved.includes(id) && (escalates || each.firing.length === 0))
     .map((each): Interval => [conditions.earliestFlushMs(each), each.atMs])
     .filter(([fromMs, toMs]) => !overlapsAny([fromMs - contract.boundMs, toMs], unreliable))
-    .filter(([, toMs]) => !containing(firing.possibly, toMs))
+    .filter(
+      ([, toMs]) => !containing([...firing.possibly, ...mutedExpiries(evidence, alert)], toMs),
+    )
     .map(([, toMs]) => toMs);
 }
 

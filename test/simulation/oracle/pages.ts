@@ -20,8 +20,8 @@ import {
   type Evidence,
   firstAlertOf,
   groupMembers,
+  mutedExpiries,
   shownFiring,
-  withheldPeriods,
 } from './evidence.ts';
 import type { Cause, Finding } from './finding.ts';
 import { unmuted } from './missing.ts';
@@ -141,8 +141,11 @@ function causeOf(
 ): Cause | undefined {
   const { plan, conditions } = evidence;
   const { integration, members } = channel;
-  const isWithheld = sendsResolved(plan, integration) && !resolvesWhenMuted(plan, integration);
-  if (isWithheld && members.some((each) => overlapsAny(during, withheldPeriods(evidence, each))))
+  const withheld = members.flatMap((each) => [
+    ...(sendsResolved(plan, integration) ? each.offHours : []),
+    ...mutedExpiries(evidence, each),
+  ]);
+  if (!resolvesWhenMuted(plan, integration) && overlapsAny(during, withheld))
     return 'muted resolution';
   if (mayHaveGivenUp(evidence, channel, during, problemMs)) return 'failed resolution';
   return conditions.isPartitioned(during) ? 'partition' : undefined;

@@ -16,7 +16,7 @@ import {
   type Evidence,
   groupMembers,
   shownFiring,
-  withheldPeriods,
+  mutedExpiries,
 } from './evidence.ts';
 import type { Finding } from './finding.ts';
 
@@ -199,7 +199,8 @@ function resolvedWhenMuted(
   const closesMs = closingsMs(evidence, alert, integration).filter((atMs) => atMs > period[0]);
   return without(period, [
     ...problems,
-    ...withheldPeriods(evidence, alert),
+    ...alert.offHours,
+    ...mutedExpiries(evidence, alert),
     [Math.min(...closesMs), Infinity],
   ]);
 }
