@@ -9,7 +9,14 @@ import { getJson, httpRequest, postForm, submitForm } from '../support/http.ts';
 import { tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { callOutcomesOf } from './previous-release/call-outcomes-scenario.ts';
-import { eventsOf, flagsOf, SCENARIOS, unpack } from './previous-release/fixture.ts';
+import {
+  eventsOf,
+  flagsOf,
+  releasesSince,
+  sampleOf,
+  SCENARIOS,
+  unpack,
+} from './previous-release/fixture.ts';
 import { untilFlushedTwice } from './previous-release/groups.ts';
 import { describeDelivery } from './previous-release/on-call-scenario.ts';
 import { listFields } from './previous-release/scenario.ts';
@@ -20,17 +27,7 @@ jest.setTimeout(300_000);
 const DELIVERY_LIMIT_MS = 120_000;
 
 // The tests continue one another.
-describe.each([
-  '4c4b4514',
-  '7eb5aa8f',
-  '8d61faab',
-  'd73956ee',
-  'cea77c7a',
-  'b54208af',
-  'c38ffcb8',
-  '26065c05',
-  '9987ba76',
-] as const)('after an upgrade from %s', (release) => {
+describe.each(sampleOf(releasesSince('4c4b4514')))('after an upgrade from %s', (release) => {
   const scenario = SCENARIOS[release];
   const root = mkdtempSync(join(tmpdir(), 'tocsin-upgrade-'));
   let fixture: Required<ReturnType<typeof unpack>>;
@@ -95,7 +92,7 @@ describe.each([
       ]);
     });
 
-  if (['d73956ee', 'cea77c7a', 'b54208af', 'c38ffcb8', '26065c05', '9987ba76'].includes(release))
+  if (releasesSince('d73956ee').includes(release))
     it('test calls still count against the hourly limit', async () => {
       expect(await requestTestCall(victim.url)).toContain('at most 10 tests per hour');
     });
@@ -118,10 +115,15 @@ describe.each([
   it('each unacknowledged escalation continues with its next step', async () => {
     await victim.stop();
     await startAt(fixture.killedAtMs + HOUR_MS);
-    expect(await takeDeliveries('Escalating', 'ManualPage', 'Requested')).toEqual([
+    // Carol has not acknowledged the reassigned alert, so it returns to its team.
+    const returned = releasesSince('2edfb97a').includes(release)
+      ? ['/dave/call Reassigned', '/dave/push Reassigned']
+      : [];
+    expect(await takeDeliveries('Escalating', 'ManualPage', 'Requested', ...returned)).toEqual([
       '/bob/call Escalating',
       '/bob/call ManualPage',
       '/carol/call Requested',
+      ...returned,
     ]);
   });
 

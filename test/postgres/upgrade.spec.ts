@@ -2,8 +2,14 @@ import { readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from '@jest/globals';
-import { flagsOf, RELEASES, SCENARIOS, unpack } from '../crash/previous-release/fixture.ts';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import {
+  flagsOf,
+  RELEASES,
+  sampleOf,
+  SCENARIOS,
+  unpack,
+} from '../crash/previous-release/fixture.ts';
 import { untilFlushedTwice } from '../crash/previous-release/groups.ts';
 import { clockAt } from '../support/clock-at.ts';
 import { postJson } from '../support/http.ts';
@@ -13,8 +19,17 @@ import { WebhookSink } from '../support/webhook-sink.ts';
 import { withPostgres } from '../support/with-postgres.ts';
 
 withPostgres(() => {
+  let postgres: Postgres;
+  let databases = 0;
+  beforeAll(async () => {
+    postgres = await Postgres.start();
+  }, 90_000);
+  afterAll(() => postgres.stop());
+
   it.each(
-    RELEASES.flatMap((release) => ['its own', 'an empty'].map((disk) => [release, disk] as const)),
+    sampleOf(RELEASES).flatMap((release) =>
+      ['its own', 'an empty'].map((disk) => [release, disk] as const),
+    ),
   )(
     'opens a database of %s whole with %s disk',
     async (release, disk) => {
@@ -23,11 +38,11 @@ withPostgres(() => {
       cleanup.defer(() => sink.close());
       const root = await mkdtemp(join(tmpdir(), 'tocsin-upgrade-'));
       cleanup.defer(() => rm(root, { recursive: true, force: true }));
-      const postgres = await Postgres.start();
-      cleanup.defer(() => postgres.stop());
+      const database = `upgrade${++databases}`;
+      const storageUrl = postgres.url(database);
       const scenario = SCENARIOS[release];
       const { snapshot, killedAtMs } = unpack(release, 'postgres', join(root, 'tocsin'));
-      postgres.sql(readFileSync(join(root, 'tocsin', 'dump.sql'), 'utf8'));
+      postgres.sql(readFileSync(join(root, 'tocsin', 'dump.sql'), 'utf8'), database);
 
       const server = await startServer({
         program: tocsinProgram(),
@@ -36,7 +51,7 @@ withPostgres(() => {
         ...(disk === 'its own' && { storage: root }),
         flags: [
           ...flagsOf(scenario, sink.url(''), root),
-          `--storage.url=${postgres.url()}`,
+          `--storage.url=${storageUrl}`,
           '--cluster.settle-timeout=0s',
         ],
       });

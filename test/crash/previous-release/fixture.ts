@@ -2,10 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import { isFullRun } from '../../support/seeded.ts';
 import { BUTTON_SCENARIO } from './button-scenario.ts';
 import { CALL_OUTCOMES_SCENARIO } from './call-outcomes-scenario.ts';
 import { FOLLOW_UPS_SCENARIO } from './follow-ups-scenario.ts';
 import { ON_CALL_SCENARIO } from './on-call-scenario.ts';
+import { withReassignment } from './reassignment-scenario.ts';
 import { LONG, type Scenario, type Snapshot, withoutMilliseconds } from './scenario.ts';
 import { TEST_CALL_SCENARIO } from './test-call-scenario.ts';
 
@@ -21,11 +23,22 @@ export const SCENARIOS = {
   c38ffcb8: BUTTON_SCENARIO,
   '26065c05': BUTTON_SCENARIO,
   '9987ba76': BUTTON_SCENARIO,
+  '2edfb97a': withReassignment(BUTTON_SCENARIO),
 } as const;
 export type Release = keyof typeof SCENARIOS;
 export const RELEASES = Object.keys(SCENARIOS) as readonly Release[];
+/** `first` and its successors. */
+export const releasesSince = (first: Release): readonly Release[] =>
+  RELEASES.slice(RELEASES.indexOf(first));
+
+/** The oldest and the newest of `releases`, or all of them with `--full`. */
+export function sampleOf(releases: readonly Release[]): readonly Release[] {
+  if (isFullRun(process.env)) return releases;
+  return releases.filter((_, index) => index === 0 || index === releases.length - 1);
+}
+
 /** The commit with which mixed clusters and rollback are promised and tested. */
-export const PREVIOUS_RELEASE: Release = '9987ba76';
+export const PREVIOUS_RELEASE: Release = '2edfb97a';
 export type Backend = 'sqlite' | 'postgres';
 
 export const EXTERNAL_URL = 'https://alerts.example.org';

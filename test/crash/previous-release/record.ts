@@ -11,7 +11,7 @@ import { getJson, httpRequest, postForm, submitForm } from '../../support/http.t
 import { BIN, Postgres } from '../../support/postgres.ts';
 import { startServer } from '../../support/servers.ts';
 import { WebhookSink } from '../../support/webhook-sink.ts';
-import { BUTTON_SCENARIO, buttonScenarioWith } from './button-scenario.ts';
+import { buttonScenarioWith } from './button-scenario.ts';
 import {
   type Backend,
   eventsOf,
@@ -20,9 +20,11 @@ import {
   fixtureFile,
   flagsOf,
   PREVIOUS_RELEASE,
+  SCENARIOS,
 } from './fixture.ts';
 import { fingerprintsOf } from './groups.ts';
 import { ALERT_NAMES, describeDelivery, RECORDING_START } from './on-call-scenario.ts';
+import { withReassignment } from './reassignment-scenario.ts';
 import { requestTestCall, TEST_CALLS_PER_HOUR } from './test-call-scenario.ts';
 
 /** Covers the delay of announcements, and the batched writes of the history and the escalation timers. */
@@ -48,6 +50,12 @@ async function delivered(sink: WebhookSink, name: string): Promise<string> {
   return /\/ack\/[^"\\\s]+/.exec(text)?.[0] ?? '';
 }
 
+async function escalate(url: string, alertname: string, to?: string): Promise<void> {
+  const request = { alerts: await fingerprintsOf(url, alertname), by, to };
+  const preview = await send('POST', `${url}/api/ext/v1/escalations/preview`, request);
+  await send('POST', `${url}/api/ext/v1/escalations`, { ...request, preview: preview.id });
+}
+
 async function play(url: string, sink: WebhookSink): Promise<NonNullable<Fixture['paths']>> {
   const ext = `${url}/api/ext/v1`;
   const absence = {
@@ -71,9 +79,10 @@ async function play(url: string, sink: WebhookSink): Promise<NonNullable<Fixture
   });
   await submitForm(url + (await delivered(sink, '/dave/push OnCallShift')));
 
-  await send('POST', `${url}/api/v2/alerts`, BUTTON_SCENARIO.alerts);
+  await send('POST', `${url}/api/v2/alerts`, SCENARIOS[PREVIOUS_RELEASE].alerts);
   await send('POST', `${ext}/schedules/ops/pages`, { id: 'one', message: 'Checkout is down', by });
-  for (const name of [...ALERT_NAMES, 'ManualPage']) await delivered(sink, `/dave/call ${name}`);
+  for (const name of [...ALERT_NAMES, 'ManualPage', 'Reassigned'])
+    await delivered(sink, `/dave/call ${name}`);
 
   const acknowledgement = {
     alerts: await fingerprintsOf(url, 'Acknowledged'),
@@ -83,10 +92,10 @@ async function play(url: string, sink: WebhookSink): Promise<NonNullable<Fixture
   };
   const { id } = await send('POST', `${ext}/acknowledgements`, acknowledgement);
   await send('POST', `${ext}/acknowledgements/${id}/updates`, { by, comment: 'disk ordered' });
-  const alerts = await fingerprintsOf(url, 'Requested');
-  const preview = await send('POST', `${ext}/escalations/preview`, { alerts });
-  await send('POST', `${ext}/escalations`, { alerts, preview: preview.id, by });
+  await escalate(url, 'Requested');
   await delivered(sink, '/bob/call Requested');
+  await escalate(url, 'Reassigned', 'carol');
+  await delivered(sink, '/carol/call Reassigned');
   await delivered(sink, `/chat [ACKNOWLEDGED] Acknowledged by ${by}`);
 
   const { feeds } = (await getJson(`${ext}/schedules/ops/feeds`)) as {
@@ -105,7 +114,7 @@ async function record(backend: Backend): Promise<Fixture> {
   const sink = cleanup.adopt(await WebhookSink.start(), (each) => each.close());
   sink.onDelivery = (delivery) => console.log(`${backend}: ${describeDelivery(delivery)}`);
   const ntfy = cleanup.adopt(await startNtfy(), (each) => each.close());
-  const scenario = buttonScenarioWith(ntfy);
+  const scenario = withReassignment(buttonScenarioWith(ntfy));
   const root = mkdtempSync(join(tmpdir(), 'tocsin-fixture-'));
   cleanup.defer(() => rmSync(root, { recursive: true }));
   const flags = flagsOf(scenario, sink.url(''), root);

@@ -1,0 +1,30 @@
+import { alertNamed } from './on-call-scenario.ts';
+import { listFields, type Scenario } from './scenario.ts';
+
+/**
+ * The additions of release 2edfb97a: an alert that is reassigned to Carol, the page counts of the on-call report, and an
+ * event webhook, which must not report the member on call again.
+ */
+export function withReassignment(scenario: Scenario): Scenario {
+  return {
+    alerts: [...scenario.alerts, alertNamed('Reassigned')],
+
+    config: (sinkOrigin) =>
+      scenario.config(sinkOrigin) +
+      `  - { name: events, webhook_configs: [{ url: '${sinkOrigin}/events' }] }\n`,
+
+    extensions: (sinkOrigin) =>
+      'event_webhooks: [{ receiver: events, types: [on_call_changed] }]' +
+      scenario.extensions(sinkOrigin),
+
+    async snapshotOf(url) {
+      const ext = `${url}/api/ext/v1`;
+      const report = `${ext}/on-call-report?from=2099-01-05T00:00:00Z`;
+      return {
+        ...(await scenario.snapshotOf(url)),
+        reassignments: await listFields(`${ext}/alerts`, 'page', ['labels', 'reassigned']),
+        pages: await listFields(report, 'rows', ['person', 'schedule', 'pages']),
+      };
+    },
+  };
+}
