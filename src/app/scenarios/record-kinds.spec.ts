@@ -397,7 +397,7 @@ describe('every record kind', () => {
     expect(encodeStored(replica.disk.stored)).toEqual([]);
   });
 
-  it('reaches a replica that joins with an empty disk', async () => {
+  it('reaches a replica that joins with an empty disk, unless it is retired', async () => {
     const network = new TestNetwork('gossip');
     const join = (name: string): Promise<Replica> =>
       start(network.clock, NOTHING_STORED, new ClusterConnection(network.create(name).cluster));
@@ -405,8 +405,8 @@ describe('every record kind', () => {
     await network.clock.advance(5000);
     const joined = await join('b');
     await network.clock.advance(5000);
-    expect(recordsOf(joined)).toEqual(expected);
-    expect(encodeStored(joined.disk.stored)).toHaveLength(Object.keys(SAMPLES).length);
+    expect(recordsOf(joined)).toEqual({ ...expected, 'escalation-clocks': [] });
+    expect(encodeStored(joined.disk.stored)).toHaveLength(Object.keys(SAMPLES).length - 1);
   });
 
   it('is loaded from a shared database onto an empty disk', async () => {

@@ -24,6 +24,8 @@ export interface RecordKind<T, Id = string> extends RecordFormat<T, Id>, Replica
   readonly durability: 'disk' | 'database';
   /** Alertmanager's state key. With one, the kind replicates by gossip instead of the peer link. */
   readonly gossipKey?: string;
+  /** Served to peers, but never requested from them, so that the next release can stop serving it. */
+  readonly isRetired?: true;
 }
 
 /** A SQLite table that predates the generic one, and that earlier releases read. */

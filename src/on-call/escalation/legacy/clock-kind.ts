@@ -46,4 +46,6 @@ export const ESCALATION_CLOCKS_KIND: RecordKind<GroupClocks> = {
   ...FORMAT,
   compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
+  // COMPAT(0.14.0): it still requests this kind, and settles early only if its peers serve it.
+  isRetired: true,
 };
