@@ -71,9 +71,6 @@ export const escalate = defineCommand({
         }),
         'recipients',
       );
-      // COMPAT(0.13.0): it ignores `to`, and previews the next step.
-      if (to !== undefined && preview.to === undefined)
-        throw new CodedError('conflict', 'not reassigned: this server does not support --to');
       if (preview.to !== undefined && preview.obstacle !== undefined) {
         const text = printable(obstacleText(preview.obstacle, preview.to));
         // The user may be repeating a command that has succeeded.

@@ -27,7 +27,7 @@ interface Settings {
   readonly peers?: readonly string[];
   readonly secret?: string;
   readonly clusterKey?: string;
-  /** Without admission, like 0.13.0. */
+  /** Without admission. */
   readonly isOpen?: boolean;
 }
 

@@ -26,8 +26,8 @@ const reassignmentSchema = z.extend(z.omit(requestSchema, { step: true }), {
 });
 
 /**
- * A request to escalate that names a target instead of a step. It is a kind of its own, because a peer of 0.13.0 would drop
- * new fields from an `EscalationRequest`, and its version would win.
+ * A request to escalate that names a target instead of a step. It is a kind of its own, because a peer drops the fields
+ * of an `EscalationRequest` that it does not know, and its version can win.
  */
 export type Reassignment = Readonly<z.infer<typeof reassignmentSchema>>;
 
