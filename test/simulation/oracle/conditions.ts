@@ -18,14 +18,7 @@ import type { Call, Delivery, Downtime, Observations, Post } from '../observatio
 import { RELOAD_SPACING_MS } from '../plan/incidents.ts';
 import { type Edit, type Plan, RESENDS_PER_LIFETIME, restartsOf } from '../plan/plan.ts';
 import { MINUTE } from '../plan/time.ts';
-import {
-  affects,
-  affectsIntegration,
-  type CutOff,
-  type Fault,
-  loses,
-  SMTP_TIMEOUT_MS,
-} from '../world/faults.ts';
+import { affects, affectsIntegration, type CutOff, type Fault, loses } from '../world/faults.ts';
 import { type Contract, SLACK_MS } from './contract.ts';
 import {
   allFaultPeriods,
@@ -276,12 +269,11 @@ export class Conditions {
     return isEmail(this.#plan, integration) ? this.#backlogs : [];
   }
 
-  /** As in Alertmanager, the last request without a response is not retried before its flush times out. An email outlasts that. */
+  /** As in Alertmanager, the last request without a response is not retried before its flush times out. */
   #hangs(integration: string): Interval[] {
     const { flushMs, peerWaitMs } = this.#contract;
     const periods = this.periodsOf('receiver hangs', undefined, integration);
-    const timeoutMs = isEmail(this.#plan, integration) ? SMTP_TIMEOUT_MS : flushMs + peerWaitMs;
-    return periods.map(([fromMs, toMs]) => [fromMs, toMs + timeoutMs]);
+    return periods.map(([fromMs, toMs]) => [fromMs, toMs + flushMs + peerWaitMs]);
   }
 
   /** When an integration's step may be outside its time intervals, on any replica's clock. */

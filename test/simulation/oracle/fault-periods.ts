@@ -1,9 +1,9 @@
 // When the injected faults affect the replicas. The durations follow from Alertmanager's flags, which keep their defaults.
-import { isEmail } from '../configuration.ts';
+import { EMAIL_INTEGRATION, isEmail } from '../configuration.ts';
 import { type Interval, overlaps, overlapsAny, union } from '../intervals.ts';
 import type { Downtime, Observations } from '../observations.ts';
 import type { Plan } from '../plan/plan.ts';
-import { affects, type Fault, withParts } from '../world/faults.ts';
+import { affects, type Fault, SMTP_TIMEOUT_MS, withParts } from '../world/faults.ts';
 
 /** How long a change may take to reach every connected replica. It is part of the contract's five seconds. */
 export const REPLICATION_MS = 2000;
@@ -34,11 +34,18 @@ export function isUnreadableDisk(fault: Fault): boolean {
   return fault.kind === 'disk fault' && ['unreadable', 'unmounted'].includes(fault.fault.kind);
 }
 
-export function faultPeriods({ faults }: Plan, matches: (fault: Fault) => boolean): Interval[] {
-  return faults
+export function faultPeriods(plan: Plan, matches: (fault: Fault) => boolean): Interval[] {
+  return plan.faults
     .flatMap(withParts)
     .filter(matches)
-    .map(({ atMs, forMs }) => [atMs, atMs + forMs]);
+    .map((each) => [each.atMs, endOf(each, plan)]);
+}
+
+/** As in Alertmanager, an email that hangs outlasts its flush, so the last one prolongs the fault. */
+function endOf(fault: Fault, plan: Plan): number {
+  const hangsEmail =
+    fault.kind === 'receiver hangs' && isEmail(plan, fault.integration ?? EMAIL_INTEGRATION);
+  return fault.atMs + fault.forMs + (hangsEmail ? SMTP_TIMEOUT_MS : 0);
 }
 
 export function isStall({ kind }: Fault): boolean {
@@ -118,7 +125,7 @@ export function allFaultPeriods(plan: Plan, downtimes: readonly Downtime[]): Int
       .map((fault): Interval => {
         const alone = { ...plan, faults: [fault] };
         const ends = partitionsOf(alone, downtimes).map(({ during }) => during[1]);
-        return [fault.atMs, Math.max(fault.atMs + fault.forMs, ...ends)];
+        return [fault.atMs, Math.max(endOf(fault, plan), ...ends)];
       }),
   ];
 }
