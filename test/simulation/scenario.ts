@@ -39,7 +39,7 @@ export interface RunOptions {
   /** Adds the replicas' debug logs to the timeline. */
   readonly verbose?: boolean;
   /**
-   * Healthy disks, databases and links between replicas take no time, and random numbers depend only on the time. One commit or
+   * Time slices and healthy disks, databases and links between replicas take no time, and random numbers depend only on the time. One commit or
    * message more or less then moves no request.
    */
   readonly isSteady?: boolean;
