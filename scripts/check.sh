@@ -2,8 +2,6 @@
 # Runs the static checks, or only the named ones: npm run check -- [CHECK...]
 set -e
 
-# `npm ci` deletes the caches, so CI checks every file. That matters for ESLint, whose cache does not notice that a
-# type changed in another file.
 cache=node_modules/.cache
 all='node format lint types imports unused'
 
@@ -13,8 +11,7 @@ for check in "$@"; do
   case $check in
     node) node scripts/check-node.js ;;
     format) prettier --check --cache --log-level warn . ;;
-    # The typed rules need about 4 GiB, which is Node's default limit.
-    lint) NODE_OPTIONS=--max-old-space-size=6144 eslint --max-warnings 0 --cache --cache-location "$cache/eslint/" . ;;
+    lint) oxlint ;;
     types)
       for project in . src/web test/web scripts/*/page; do
         tsc -p "$project" --incremental --tsBuildInfoFile "$cache/tsc/$project/tsconfig.tsbuildinfo"

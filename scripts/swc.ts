@@ -22,9 +22,13 @@ export const SWC_OPTIONS = {
   sourceMaps: 'inline',
 } satisfies Swc.Options;
 
+export function hasDecorators(source: string): boolean {
+  return DECORATOR.test(source);
+}
+
 /** Compiles a TypeScript file to JavaScript. Returns undefined if it has no decorators. */
 export function compileIfDecorated(filename: string, source: string): string | undefined {
-  if (!DECORATOR.test(source)) return undefined;
+  if (!hasDecorators(source)) return undefined;
   // Loaded on demand, because most worker threads import no decorated file.
   const { transformSync } = createRequire(import.meta.url)('@swc/core') as typeof Swc;
   return transformSync(source, { ...SWC_OPTIONS, filename }).code;

@@ -1,6 +1,6 @@
 import type { HttpRequest, HttpResponse, HttpSender } from './http-sender.ts';
 
-type Fetch = typeof fetch;
+type Fetch = typeof globalThis.fetch;
 
 /** A `fetch` that applies an `http_config`. It supports text and form bodies, and returns no header but the content type. */
 export function senderFetch(sender: HttpSender): Fetch {

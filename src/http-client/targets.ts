@@ -42,7 +42,7 @@ export class Targets {
 
   #parse(text: string): Target {
     // URL parsing silently drops line breaks, so one from a templated label would produce a different URL.
-    // eslint-disable-next-line no-control-regex -- the pattern matches control characters
+    // oxlint-disable-next-line no-control-regex -- the pattern matches control characters
     if (/[\x00-\x1f\x7f]/.test(text)) {
       throw requestError('http_url', 'net/url: invalid control character in URL');
     }

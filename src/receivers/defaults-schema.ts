@@ -5,7 +5,7 @@ import { atMostOne, countGiven } from '../http-client/config/rules.ts';
 import { tlsConfig } from '../http-client/config/tls-schema.ts';
 
 /** The `global` keys that integrations inherit, in Alertmanager's print order. */
-// eslint-disable-next-line @typescript-eslint/explicit-module-boundary-types -- the shape is its own best type
+// oxlint-disable-next-line typescript/explicit-module-boundary-types -- the shape is its own best type
 export function receiverDefaultsShape() {
   return {
     jira_api_url: url(),

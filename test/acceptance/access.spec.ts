@@ -93,7 +93,7 @@ const equal = (name: string, value: string): TestMatcher => ({ name, operator: '
 const DISK = equal('alertname', 'DiskFull');
 const DB = [DISK, equal('team', 'db')];
 
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- responses are untyped
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- responses are untyped
 function json<T>({ status, text }: HttpResponse): T {
   if (status >= 300) throw new Error(`unexpected response: ${status} ${text}`);
   return JSON.parse(text) as T;

@@ -120,7 +120,7 @@ export class OidcClient {
       timeout: TIMEOUT_SECONDS,
       [sdk.customFetch]: async (url, request) =>
         normalizeResponse(await send(url, request as RequestInit)),
-      // eslint-disable-next-line @typescript-eslint/no-deprecated -- the schema allows HTTP only on loopback
+      // oxlint-disable-next-line typescript/no-deprecated -- the schema allows HTTP only on loopback
       execute: issuer.protocol === 'http:' ? [sdk.allowInsecureRequests] : [],
     });
   }

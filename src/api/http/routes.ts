@@ -98,7 +98,7 @@ function argumentsOf(controller: Type, handler: string, type: RouteParamtypes): 
   );
 }
 
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- reflection is untyped
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- reflection is untyped
 function metadata<T>(key: string, target: object): T | undefined {
   return Reflect.getMetadata(key, target) as T | undefined;
 }

@@ -3,7 +3,7 @@ import { compareBytewise } from '../compare.ts';
 /**
  * Characters that Go's encoder escapes: quotes, backslashes, controls, `<>&`, U+2028 and U+2029.
  */
-// eslint-disable-next-line no-control-regex -- control characters are what it looks for
+// oxlint-disable-next-line no-control-regex -- control characters are what it looks for
 const NEEDS_ESCAPE = /["\\<>&\u0000-\u001f\u2028\u2029]/;
 const HTML_ESCAPED = /[<>&\u2028\u2029]/g;
 

@@ -33,7 +33,7 @@ export function isRequestUri(text: string): boolean {
  * @throws CodedError `bad_url`
  */
 export function parseGoUrl(url: string): { readonly scheme: string; readonly host: string } {
-  // eslint-disable-next-line no-control-regex -- the pattern detects control characters
+  // oxlint-disable-next-line no-control-regex -- the pattern detects control characters
   if (/[\x00-\x1f\x7f]/.test(url)) throw invalidUrl('net/url: invalid control character in URL');
   const [beforeFragment = '', ...fragment] = url.split('#');
   checkEscapes(fragment.join('#'));

@@ -141,7 +141,7 @@ function childOf(node: Tree, part: string | number): Tree | undefined {
 
 /** The offset of the first character that YAML does not allow, or -1. */
 export function firstControlCharacter(text: string): number {
-  // eslint-disable-next-line no-control-regex -- the pattern detects control characters
+  // oxlint-disable-next-line no-control-regex -- the pattern detects control characters
   return text.search(/[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]/);
 }
 

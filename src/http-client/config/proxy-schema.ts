@@ -14,7 +14,7 @@ import type { Fields, Report } from '../../base/schema/schema.ts';
 import type { ProxyConfig } from './schema.ts';
 
 /** The proxy keys shared by `http_config` and `oauth2`. */
-// eslint-disable-next-line @typescript-eslint/explicit-module-boundary-types -- the shape is its own best type
+// oxlint-disable-next-line typescript/explicit-module-boundary-types -- the shape is its own best type
 export function proxyShape() {
   return {
     proxy_url: optional(

@@ -23,7 +23,7 @@ it('reports only failing integrations at scrape time, counting critical alerts s
   let all: readonly IntegrationHealth[] = [failing];
   let calls = 0;
   const health = {
-    // eslint-disable-next-line require-yield -- a short answer has no steps
+    // oxlint-disable-next-line require-yield -- a short answer has no steps
     *receiverHealth() {
       calls++;
       return all;

@@ -107,7 +107,7 @@ function isOneLetter(text: string): boolean {
   return text.length === 1 || (text.length === 2 && (text.codePointAt(0) ?? 0) > 0xffff);
 }
 
-// eslint-disable-next-line no-control-regex -- ASCII as a whole
+// oxlint-disable-next-line no-control-regex -- ASCII as a whole
 const ASCII = /^[\u0000-\u007f]*$/;
 
 function eachLetter(text: string, change: (letter: string) => string): string {

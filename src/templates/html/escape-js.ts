@@ -1,7 +1,7 @@
 import type { Content } from './content.ts';
 
 // These patterns exist to match control characters.
-/* eslint-disable no-control-regex */
+/* oxlint-disable no-control-regex */
 
 const NAMED: Readonly<Record<string, string>> = {
   '\t': '\\t',

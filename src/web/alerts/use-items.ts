@@ -53,7 +53,7 @@ export function useItems(
       });
       return { items, loadedPages: loaded.size };
     },
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- `version` tracks the cache contents
+    // oxlint-disable-next-line react/exhaustive-deps -- `version` tracks the cache contents
     [client, listing, totalGroups, sections, opened, version],
   );
 }

@@ -24,7 +24,7 @@ export function useOpened(
     if (only !== undefined) setOpened(new Set([...opened, only]));
   }
   const filterRef = useRef(onFilter);
-  // eslint-disable-next-line react-hooks/refs -- keeps `actions` stable, so rows do not re-render
+  // oxlint-disable-next-line react/refs -- keeps `actions` stable, so rows do not re-render
   filterRef.current = onFilter;
   const actions = useMemo<ItemActions>(
     () => ({

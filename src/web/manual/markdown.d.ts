@@ -1,5 +1,5 @@
 /** A page of the manual, which scripts/render-manual.ts renders at build time. */
 declare module '*.md' {
-  // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot have a relative import
+  // oxlint-disable-next-line typescript/consistent-type-imports -- an ambient module cannot have a relative import
   export const page: import('./rendered-page.ts').RenderedPage;
 }

@@ -33,7 +33,7 @@ async function write(text: string): Promise<void> {
     // Outside an open modal dialog, the field could not be selected.
     (document.querySelector('dialog') ?? document.body).append(field);
     field.select();
-    // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else works there
+    // oxlint-disable-next-line typescript/no-deprecated -- nothing else works there
     document.execCommand('copy');
     field.remove();
   }

@@ -83,6 +83,7 @@ export class Grammar {
     if (choice < 2) return values.pick(['x ', ' \n', 'Größe: ', ', ', '日本', '\t', '- ']);
     if (choice < 5) return this.#printed(scope);
     if (choice === 5) return this.#small(scope);
+    /* oxlint-disable typescript/unbound-method -- called with `this` below */
     const block = [
       this.#if,
       this.#if,
@@ -92,6 +93,7 @@ export class Grammar {
       this.#called,
       this.#block,
     ];
+    /* oxlint-enable typescript/unbound-method */
     return values.pick(block).call(this, type, scope, depth - 1);
   }
 

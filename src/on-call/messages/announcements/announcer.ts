@@ -67,10 +67,12 @@ export class Announcer implements Reloadable<Loaded> {
     scheduler: Scheduler,
   ) {
     const limit = MAX_PENDING_ACKNOWLEDGEMENTS;
+    /* oxlint-disable typescript/unbound-method -- `#queue` binds them */
     const owned = this.#queue(this.#ownerMessages, { isShared: false, limit });
     const ended = this.#queue(this.#endMessages, { isShared: true, limit });
     // Keyed by receiver or step ID, so the configuration limits their number.
     const handedOver = this.#queue(this.#handoverMessages, { isShared: true, limit: Infinity });
+    /* oxlint-enable typescript/unbound-method */
     acknowledgements.onNewOwner((id) => {
       if (this.#receivers.size > 0) owned.events.add(id);
     });

@@ -29,7 +29,7 @@ export function useStableRows<Row>(source: RowSource<Row>): StableRows<Row> {
   const hold = useHold(list, isMonitored);
   const { isHeld } = hold;
   const last = useRef<View<Row>>(undefined);
-  /* eslint-disable react-hooks/refs -- the order to hold is the one that was last committed */
+  /* oxlint-disable react/refs -- the order to hold is the one that was last committed */
   const view = useMemo((): View<Row> => {
     const fresh = rows.map((row) => ({ key: keyOf(row), row, isGone: false }));
     const before = last.current;
@@ -40,7 +40,7 @@ export function useStableRows<Row>(source: RowSource<Row>): StableRows<Row> {
     const shown = holdRows(order, fresh);
     return { name, revision, fresh, shown, waiting: countChanges(shown, fresh) };
   }, [rows, keyOf, name, revision, isHeld]);
-  /* eslint-enable react-hooks/refs */
+  /* oxlint-enable react/refs */
   useLayoutEffect(() => {
     last.current = view;
   });

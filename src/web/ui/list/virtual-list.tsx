@@ -28,7 +28,7 @@ export function VirtualList<Row>(props: VirtualListProps<Row>): ReactElement {
   const { shown } = stable;
   const scrollRef = useRef<HTMLDivElement>(null);
   const [initial] = useState(() => ({ ...listStates.current() }));
-  // eslint-disable-next-line react-hooks/incompatible-library -- no compiler memoises anything here
+  // oxlint-disable-next-line react/incompatible-library -- no compiler memoises anything here
   const virtualizer: Scroller = useVirtualizer<HTMLDivElement, Element>({
     count: shown.length,
     getScrollElement: () => scrollRef.current,
