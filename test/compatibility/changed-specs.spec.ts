@@ -8,13 +8,15 @@ type Tree = Readonly<Record<string, string | undefined>>;
 
 const SPEC = 'test/acceptance/alerts.spec.ts';
 const RELEASED: Tree = {
-  [SPEC]: `import { start } from '../support/server.ts';
-import type { Alert } from '../../src/alert.ts';
+  [SPEC]: `import { start } from './server.ts';
+import { parse } from '../../src/alert.ts';
+import type { Options } from './options.ts';
 read('golden/alerts.json');`,
   'test/acceptance/golden/alerts.json': '[]',
   'test/acceptance/silences.spec.ts': '',
-  'test/support/server.ts': "import { port } from './port.ts';\nread('docs/example.md');",
-  'test/support/port.ts': "import { start } from './server.ts';",
+  'test/acceptance/server.ts': "import { port } from './port.ts';\nread('docs/example.md');",
+  'test/acceptance/port.ts': "import { start } from './server.ts';",
+  'test/acceptance/options.ts': '',
   'src/alert.ts': '',
   'docs/example.md': '',
 };
@@ -34,13 +36,17 @@ function changedBy(changes: Tree): string[] {
 it.each<[string, Tree]>([
   ['it has changed', { [SPEC]: '' }],
   ['it was deleted', { [SPEC]: undefined }],
-  ['a module that it loads indirectly has changed', { 'test/support/port.ts': '' }],
+  ['a module that it loads indirectly has changed', { 'test/acceptance/port.ts': '' }],
   ['its fixture has changed', { 'test/acceptance/golden/alerts.json': '[{}]' }],
   ['a manual page that its helper reads has changed', { 'docs/example.md': 'new' }],
 ])('selects a released spec if %s', (_title, changes) => {
   expect(changedBy(changes)).toEqual([SPEC]);
 });
 
-it('ignores new specs, and changes to modules that only provide types', () => {
-  expect(changedBy({ 'test/acceptance/new.spec.ts': '', 'src/alert.ts': 'new' })).toEqual([]);
+it.each([
+  ['a new spec', 'test/acceptance/new.spec.ts'],
+  ['a module that only provides types', 'test/acceptance/options.ts'],
+  ['a module outside test/acceptance', 'src/alert.ts'],
+])('ignores %s', (_title, path) => {
+  expect(changedBy({ [path]: 'new' })).toEqual([]);
 });

@@ -19,7 +19,10 @@ export function changedSpecs(released: string, successor: string): string[] {
     .sort();
 }
 
-/** The spec, the modules that it loads, and the fixtures, examples and manual pages whose paths they contain. */
+/**
+ * The spec, the modules in `ACCEPTANCE` that it loads, and the fixtures, examples and manual pages whose paths they contain.
+ * Other modules only start and call the server, and most changes touch one of them.
+ */
 function filesUsedBy(spec: string, tree: string): string[] {
   const found = new Set([spec]);
   for (const file of found) {
@@ -27,7 +30,8 @@ function filesUsedBy(spec: string, tree: string): string[] {
     const source = readFileSync(join(tree, file), 'utf8').replaceAll(TYPE_IMPORT, '');
     for (const [quoted] of source.matchAll(QUOTED_FILE_PATH))
       for (const path of [join(dirname(file), quoted), join(quoted)])
-        if (isFile(join(tree, path))) found.add(path);
+        if (isFile(join(tree, path)) && (path.startsWith(ACCEPTANCE) || !path.endsWith('.ts')))
+          found.add(path);
   }
   return [...found];
 }

@@ -8,7 +8,7 @@ import { ACCEPTANCE } from './changed-specs.ts';
 
 export const ROOT = join(import.meta.dirname, '../..');
 /** These run their release's own source on virtual time, and never start `dist`. */
-const IN_PROCESS_SPECS = '/(as-released|night-on-call|resolved-notifications)\\.spec\\.ts$';
+export const IN_PROCESS_SPECS = /\/(as-released|night-on-call|resolved-notifications)\.spec\.ts$/;
 
 export interface TestResult {
   /** Relative to test/acceptance. */
@@ -58,7 +58,7 @@ export function runSpecs(directory: string, jestArgs: readonly string[]): readon
       `--outputFile=${report}`,
       '--reporters=summary',
       '--selectProjects=integration',
-      `--testPathIgnorePatterns=${IN_PROCESS_SPECS}`,
+      `--testPathIgnorePatterns=${IN_PROCESS_SPECS.source}`,
       '--passWithNoTests',
       '--no-watchman',
       ...jestArgs,
