@@ -6,11 +6,13 @@ import type { AlertsResponse } from '../../src/contract/alerts.ts';
 import { eventually } from '../support/eventually.ts';
 import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { Postgres } from '../support/postgres.ts';
+import { isFullRun } from '../support/seeded.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { type Delivery, WebhookSink } from '../support/webhook-sink.ts';
 import { withPostgres } from '../support/with-postgres.ts';
 
 const FIGURES = process.env['FIGURES'] === '1';
+const RESENT_ALERTS = FIGURES || isFullRun(process.env) ? 50_000 : 5000;
 // The last replica finishes a flush only after two peer timeouts, 30 seconds.
 jest.setTimeout(FIGURES ? 600_000 : 240_000);
 
@@ -190,10 +192,10 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       }
     });
 
-    it('write nothing when 50,000 alerts are resent', async () => {
-      const alerts = Array.from({ length: 50_000 }, (_, i) => ({
+    it(`write nothing when ${RESENT_ALERTS} alerts are resent`, async () => {
+      const alerts = Array.from({ length: RESENT_ALERTS }, (_, i) => ({
         labels: {
-          alertname: `many${Math.floor(i / 100)}`,
+          alertname: `many${Math.floor((i * 500) / RESENT_ALERTS)}`,
           instance: `i${i}`,
           job: 'node',
           severity: 'info',
