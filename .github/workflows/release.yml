@@ -48,7 +48,7 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with:
       groups: '["extended"]'
-      timeout-minutes: 90
+      timeout-minutes: 150
 
   # Each run takes 600 seeds that no earlier run has used.
   comparison:

@@ -1,8 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
-/** Below the ephemeral port range, where the system could assign the port to another socket before it is used. */
-const [LOWEST, HIGHEST] = [10_100, 32_000];
+/**
+ * Below the ephemeral port range, where the system could assign the port to another socket before it is used. Concurrent
+ * test runs need separate ranges, such as `TOCSIN_TEST_PORTS=10100-21000`.
+ */
+const [LOWEST, HIGHEST] = parseRange(process.env['TOCSIN_TEST_PORTS'] ?? '10100-32000');
 /** Each Jest worker has a separate part of the range, because it cannot see the ports that the others have assigned. */
 const PARTS = 8;
 const PART_SIZE = Math.floor((HIGHEST - LOWEST) / PARTS);
@@ -20,6 +23,13 @@ export async function freePort(): Promise<number> {
     if (await isFree(port)) return port;
   }
   throw new Error(`no free port in ${TRIES} tries between ${FIRST} and ${FIRST + PART_SIZE}`);
+}
+
+function parseRange(text: string): readonly [number, number] {
+  const [, lowest, highest] = /^(\d+)-(\d+)$/.exec(text) ?? [];
+  if (!(Number(lowest) < Number(highest)))
+    throw new Error(`invalid TOCSIN_TEST_PORTS "${text}": expected a range such as 10100-21000`);
+  return [Number(lowest), Number(highest)];
 }
 
 function isFree(port: number): Promise<boolean> {
