@@ -7,18 +7,15 @@ import { savedPlan, savedPlanNames, savedSnapshot, snapshotNames, snapshotOf } f
 import { shrink } from './shrink.ts';
 import { run, runSteadily } from './testing.ts';
 
-/** On a lagging host, these have a violation with the latencies of a steady run. The README has the causes. */
-const FAIL_IF_STEADY = [
-  'alert-fires-again-while-a-removed-group-waits',
-  'replicas-disagree-on-a-firing',
-];
+/** It has a violation only with the latencies of a steady run. The README has the cause. */
+const FAILS_IF_STEADY = 'alert-fires-again-while-a-removed-group-waits';
 
 // extended-seeds.spec.ts also runs each with the random latencies that it was found with.
 describe('a saved plan', () => {
   it.each(savedPlanNames())('%s has its recorded requests, and no violation', async (name) => {
     const plan = savedPlan(name);
     const steady = await runSteadily(plan);
-    const { violations } = FAIL_IF_STEADY.includes(name) ? await run(plan) : steady;
+    const { violations } = name === FAILS_IF_STEADY ? await run(plan) : steady;
     expect(violations).toEqual([]);
     expect(steady.observations.deliveries).not.toEqual([]);
     // If the change is intended, run `npm run snapshots`, and explain it in the commit message.
