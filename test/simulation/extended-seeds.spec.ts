@@ -10,12 +10,12 @@ const OPEN_FAILURES: Readonly<Record<string, FindingKind>> = {
   'a database 75': 'duplicate',
 };
 
-// gossip-seeds.spec.ts and database-seeds.spec.ts have the first 25 seeds.
+// gossip-seeds.spec.ts and database-seeds.spec.ts have the first 10 seeds.
 describe.each([
   ['gossip', false],
   ['a database', true],
 ])('keeps the contracts with %s,', (transport, database) => {
-  it.each(SEEDS.slice(25))('seed %i', async (seed) => {
+  it.each(SEEDS.slice(10))('seed %i', async (seed) => {
     const open = OPEN_FAILURES[`${transport} ${seed}`];
     if (open === undefined) {
       expect(await failureOf(seed, database)).toBe('');

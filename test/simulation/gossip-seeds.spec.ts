@@ -2,6 +2,6 @@ import { expect, it } from '@jest/globals';
 import { failureOf, SEEDS } from './testing.ts';
 
 // extended-seeds.spec.ts has the other seeds.
-it.each(SEEDS.slice(0, 25))('keeps the contracts with gossip, seed %i', async (seed) => {
+it.each(SEEDS.slice(0, 10))('keeps the contracts with gossip, seed %i', async (seed) => {
   expect(await failureOf(seed, false)).toBe('');
 });
