@@ -129,7 +129,7 @@ export function configText(plan: Plan, has: (edit: Edit) => boolean): string {
   const incidents = {
     matchers: [
       `alertname="${INCIDENT_ALERT_NAME}"`,
-      ...(isEdited && routeEdit?.kind === 'matchers' ? ['severity!="info"'] : []),
+      ...(isEdited && routeEdit.kind === 'matchers' ? ['severity!="info"'] : []),
     ],
     group_by: ['alertname', ...(groupsByCluster(routeEdit, isEdited) ? ['cluster'] : [])],
   };

@@ -33,6 +33,7 @@ export class SeededRandom extends TestRandom {
   }
 
   /** The stream for one of several users. Only a steady run gives each its own, because a saved plan can depend on its draws. */
+  // oxlint-disable-next-line typescript/prefer-return-this-type -- SteadyRandom returns another instance.
   streamOf(_user: string): SeededRandom {
     return this;
   }

@@ -136,7 +136,8 @@ class Session implements Pick<SmtpSession, keyof SmtpSession> {
   }
 
   quit(): Promise<void> {
-    return Promise.resolve(this.end());
+    this.end();
+    return Promise.resolve();
   }
 
   end(): void {
