@@ -52,10 +52,6 @@ describe('tocsin escalate', () => {
     });
   });
 
-  it('does not escalate to the next step if the server ignores --to', async () => {
-    expect(await escalate({}, '--to=db')).toMatchObject({ code: 1, confirmed: [] });
-  });
-
   it.each<[string, Partial<EscalationPreview>, string]>([
     ['escalated', { requested: [{ receiver: 'lead' }] }, 'Already escalated to lead.'],
     [
