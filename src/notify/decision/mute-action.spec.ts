@@ -88,7 +88,9 @@ describe('an alert that is muted after it was notified', () => {
       ['2:firing', '3:firing'],
       ['1:resolved', '2:resolved', '3:resolved'],
     ]);
-    expect([...lab.memory.entries()][0]?.receiverData.size).toBe(0);
+    expect([...([...lab.memory.entries()][0]?.receiverData.keys() ?? [])]).toEqual([
+      'tocsin_owner',
+    ]);
   });
 
   it('is sent again if the final notification fails', async () => {
