@@ -6,7 +6,7 @@ import { rereadTextFile } from '../base/node/text-file.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import { TimeSlices } from '../base/time-slices.ts';
-import { destinationFiles, destinationsDigest } from './destinations-digest.ts';
+import { destinationFiles, destinationsDigest, settingsDigest } from './destinations-digest.ts';
 import type { RoutingConfig } from './generation-builder.ts';
 
 /** Secret files are rotated without a reload. */
@@ -16,6 +16,7 @@ const READ_TIMEOUT_MS = 5000;
 
 interface Destinations {
   readonly digest: string;
+  readonly settings: string;
   /** The last content that could be read, by path. */
   readonly files: Map<string, string>;
   isReading: boolean;
@@ -45,14 +46,16 @@ export class DestinationMonitor implements Reloadable<RoutingConfig> {
     if (!this.sharing.comparesDestinations) return () => undefined;
     const files = new Map(destinationFiles(config).map((path) => [path, '']));
     const digest = await this.slices.run(destinationsDigest(config));
-    const next = { digest, files, isReading: false };
+    const settings = await this.slices.run(settingsDigest(config));
+    const next = { digest, settings, files, isReading: false };
     await settlesWithin(this.clock, READ_TIMEOUT_MS, readFiles(next));
     return () => this.#apply(next);
   }
 
   #apply(destinations: Destinations): void {
     this.#current = destinations;
-    this.sharing.setDestinations(JSON.stringify([destinations.digest, ...destinations.files]));
+    const withFiles = (digest: string): string => JSON.stringify([digest, ...destinations.files]);
+    this.sharing.setDestinations(withFiles(destinations.digest), withFiles(destinations.settings));
   }
 }
 

@@ -7,7 +7,7 @@ import type { Logger } from '../../base/logger.ts';
 import { sameEndpoint } from '../../cluster/gossip/swim/validation.ts';
 import type { ConfiguredPeers } from '../../cluster/health/configured-peers.ts';
 import type { MemberDirectory } from '../../cluster/health/member-directory.ts';
-import type { Channel } from '../../cluster/link/channel.ts';
+import type { Channel, ChannelOptions } from '../../cluster/link/channel.ts';
 import type { PeerLink } from '../../cluster/link/peer-link.ts';
 import {
   blindedPointSchema,
@@ -17,8 +17,6 @@ import {
 
 /** How long replicas remain one site after a reload or a replacement has made their destinations differ. */
 const ROLLOUT_MS = 15 * MINUTE_MS;
-/** How often the rollout of another build is extended. */
-const RENEWAL_INTERVAL_MS = MINUTE_MS;
 const REQUEST_TIMEOUT_MS = MINUTE_MS;
 
 const requestCodec = jsonCodec(blindedPointSchema);
@@ -26,9 +24,14 @@ const responseCodec = jsonCodec(
   z.extend(equalityResponseSchema, {
     /** How much longer the responder counts the requester to its site. A replacement cannot know that by itself. */
     rolloutMs: z.number(),
-    build: z.optional(z.string()),
   }),
 );
+
+/** One way to compare destinations with the peers. */
+interface Comparison {
+  readonly channel: Channel;
+  readonly value: PrivateEquality;
+}
 
 /** Times are monotonic. */
 interface Member {
@@ -38,8 +41,6 @@ interface Member {
   sameSiteUntilMs: number;
   /** Until when it may be a replacement whose predecessor still runs. */
   readonly surgeUntilMs: number;
-  /** Another build may describe the same destinations differently, so a difference proves nothing. */
-  isOtherBuild?: boolean;
   leftAtMs?: number;
   isStale: boolean;
   comparison?: Promise<void> | undefined;
@@ -49,8 +50,6 @@ export interface SitesOptions {
   readonly link: Pick<PeerLink, 'channel' | 'peers'>;
   readonly directory: Pick<MemberDirectory, 'current' | 'departed'>;
   readonly configuredPeers: Pick<ConfiguredPeers, 'sharesNameWith'>;
-  /** This program's version and revision. */
-  readonly build: string;
   /** Called when the result of `isSameSite` may have become true. */
   readonly onSameSite?: () => void;
   readonly onOtherSite?: (peer: string) => void;
@@ -64,16 +63,24 @@ export interface SitesOptions {
  */
 export class Sites {
   readonly #options: SitesOptions;
-  readonly #channel: Channel;
-  readonly #destinations: PrivateEquality;
+  readonly #destinations: Comparison;
+  /** COMPAT(0.14.0): it compares all settings of the receivers, and announces changes only on this channel. */
+  readonly #settings: Comparison;
   /** Includes those that have left within `ROLLOUT_MS`. */
   readonly #members = new Map<string, Member>();
 
   constructor(options: SitesOptions) {
     this.#options = options;
-    this.#destinations = new PrivateEquality(options.clock);
-    this.#channel = options.link.channel('sites', {
-      onRequest: (data, from) => this.#respond(requestCodec.decode(data), from),
+    const open = (name: string, handlers: Partial<ChannelOptions> = {}): Comparison => {
+      const value = new PrivateEquality(options.clock);
+      const channel = options.link.channel(name, {
+        ...handlers,
+        onRequest: (data, from) => this.#respond(value, requestCodec.decode(data), from),
+      });
+      return { channel, value };
+    };
+    this.#destinations = open('destinations');
+    this.#settings = open('sites', {
       onMessage: (_data, from) => this.#compareAgain(from),
       onPeerJoined: (peer) => this.#onJoined(peer),
       onPeerLeft: (peer) => this.#onLeft(peer),
@@ -101,14 +108,13 @@ export class Sites {
     return this.#members.get(peer)?.kind === 'other-site';
   }
 
-  /** Whether the peer belongs to another site, and an upgrade cannot be the reason. */
-  hasOtherDestinations(peer: string): boolean {
-    return this.isOtherSite(peer) && this.#members.get(peer)?.isOtherBuild === false;
-  }
-
   /** See `AlertSharing.setDestinations`. */
-  setDestinations(destinations: string): void {
-    if (!this.#destinations.set(destinations)) return;
+  setDestinations(destinations: string, settings: string): void {
+    const changes = [
+      this.#destinations.value.set(destinations),
+      this.#settings.value.set(settings),
+    ];
+    if (!changes.includes(true)) return;
     for (const peer of this.#options.link.peers) this.#announceChange(peer);
   }
 
@@ -127,7 +133,6 @@ export class Sites {
       } else if (member.isStale) {
         this.#compareAgain(name);
       } else if (member.kind === 'same-site') {
-        this.#extendUpgrade(name, member);
         this.#classify(name, member);
       } else if (member.kind === 'other-site' && this.#sameSiteUntilMs(name) > nowMs) {
         // A killed predecessor can be declared dead after its replacement has joined.
@@ -147,24 +152,16 @@ export class Sites {
   }
 
   #onLeft(peer: string): void {
-    this.#destinations.forget(peer);
+    this.#destinations.value.forget(peer);
+    this.#settings.value.forget(peer);
     const member = this.#members.get(peer);
     if (member === undefined) return;
     member.leftAtMs = this.#options.clock.monotonic();
     member.sameSiteUntilMs = Math.min(member.sameSiteUntilMs, member.leftAtMs + ROLLOUT_MS);
   }
 
-  /** An upgrade or a rollback may take days. The peer learns of the extension from its next comparison. */
-  #extendUpgrade(peer: string, member: Member): void {
-    const untilMs = this.#options.clock.monotonic() + ROLLOUT_MS;
-    if (member.isOtherBuild !== true || untilMs - member.sameSiteUntilMs < RENEWAL_INTERVAL_MS)
-      return;
-    member.sameSiteUntilMs = untilMs;
-    this.#announceChange(peer);
-  }
-
   #announceChange(peer: string): void {
-    this.#channel.send(peer, new Uint8Array(), 'compare');
+    this.#settings.channel.send(peer, new Uint8Array(), 'compare');
     this.#compareAgain(peer);
   }
 
@@ -187,29 +184,32 @@ export class Sites {
   async #request(peer: string, member: Member): Promise<void> {
     member.isStale = false;
     try {
-      const request = requestCodec.encode(this.#destinations.point);
-      const data = await this.#channel.request(peer, request, REQUEST_TIMEOUT_MS);
-      const response = responseCodec.decode(data);
-      member.isOtherBuild = response.build !== this.#options.build;
-      const rolloutEndMs =
-        this.#options.clock.monotonic() + Math.min(response.rolloutMs, ROLLOUT_MS);
-      member.sameSiteUntilMs = this.#destinations.matches(peer, response)
-        ? Infinity
-        : Math.max(this.#sameSiteUntilMs(peer), rolloutEndMs);
+      const untilMs = await this.#ask(this.#destinations, peer).catch((error: unknown) => {
+        if (!isUnsupported(error)) throw error;
+        return this.#ask(this.#settings, peer);
+      });
+      member.sameSiteUntilMs = Math.max(this.#sameSiteUntilMs(peer), untilMs);
       this.#classify(peer, member);
     } catch (error) {
-      member.isStale = !(error instanceof CodedError && error.code === 'link-remote');
+      member.isStale = !isUnsupported(error);
       if (member.isStale) throw error;
       member.kind = 'exempt';
       this.#options.onSameSite?.();
     }
   }
 
-  async #respond(point: string, peer: string): Promise<Uint8Array> {
-    const response = await this.#destinations.respond(peer, point);
-    const { clock, build } = this.#options;
-    const rolloutMs = Math.max(0, Math.floor(this.#sameSiteUntilMs(peer) - clock.monotonic()));
-    return responseCodec.encode({ ...response, rolloutMs, build });
+  /** Resolves with the time until which the peer counts this replica to its site. */
+  async #ask({ channel, value }: Comparison, peer: string): Promise<number> {
+    const data = await channel.request(peer, requestCodec.encode(value.point), REQUEST_TIMEOUT_MS);
+    const response = responseCodec.decode(data);
+    if (value.matches(peer, response)) return Infinity;
+    return this.#options.clock.monotonic() + Math.min(response.rolloutMs, ROLLOUT_MS);
+  }
+
+  async #respond(value: PrivateEquality, point: string, peer: string): Promise<Uint8Array> {
+    const response = await value.respond(peer, point);
+    const rolloutMs = this.#sameSiteUntilMs(peer) - this.#options.clock.monotonic();
+    return responseCodec.encode({ ...response, rolloutMs: Math.max(0, Math.floor(rolloutMs)) });
   }
 
   #classify(peer: string, member: Member): void {
@@ -269,4 +269,9 @@ export class Sites {
       this.#members.keys().every((name) => name === peer || this.isSameSite(name));
     return isCertain ? this.#members.get(predecessor.name) : undefined;
   }
+}
+
+/** Whether the peer lacks the channel of a request. */
+function isUnsupported(error: unknown): boolean {
+  return error instanceof CodedError && error.code === 'link-remote';
 }

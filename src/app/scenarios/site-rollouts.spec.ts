@@ -15,13 +15,23 @@ beforeEach(() => {
   replicas = new Map();
 });
 
-function start(name: string, destinations: string, build = '1.0.0'): void {
+/** Without `destinations`, the replica has only the channel of 0.14.0. */
+function start(
+  name: string,
+  destinations: string | undefined,
+  settings = destinations ?? '',
+): void {
   const { clock } = network;
   const { cluster, logger } = network.create(name);
   const { link, directory, configuredPeers } = cluster;
-  const sites = new Sites({ link, directory, configuredPeers, build, clock, logger });
+  if (destinations === undefined) {
+    const open = link.channel.bind(link);
+    link.channel = (channel, handlers) =>
+      open(channel.replace('destinations', 'unknown'), handlers);
+  }
+  const sites = new Sites({ link, directory, configuredPeers, clock, logger });
   const scheduler = new ClockScheduler(clock, logger);
-  sites.setDestinations(destinations);
+  sites.setDestinations(destinations ?? '', settings);
   scheduler.every('sites', 1000, () => sites.tick());
   scheduler.start();
   cluster.start();
@@ -98,40 +108,18 @@ describe('a replica with other destinations that joins while all members still r
   });
 });
 
-describe('a build that describes the same destinations differently', () => {
-  it('stays in the site throughout an upgrade and its rollback', async () => {
-    for (const name of ['a', 'b']) start(name, 'team');
-    await advance(1);
-    await kill('b');
-    start('b-upgraded', 'team, reworded', '1.1.0');
-    await advance(20);
-    expect(declined()).toEqual([]);
-    await kill('a');
-    start('a-upgraded', 'team, reworded', '1.1.0');
-    await advance(1);
-    await kill('b-upgraded');
-    start('b-rolled-back', 'team');
+describe('a replica of 0.14.0', () => {
+  it('is in the site of an upgraded one with the same files, without a rollout', async () => {
+    start('old', undefined, 'team, host 1');
+    start('upgraded', 'team', 'team, host 1');
     await advance(20);
     expect(declined()).toEqual([]);
   });
 
-  it('does not merge two sites', async () => {
-    for (const name of ['east', 'west']) start(name, name);
-    await advance(1);
-    await kill('west');
-    start('west-upgraded', 'west', '1.1.0');
+  it('stays apart from another site', async () => {
+    start('east', undefined, 'east, host 1');
+    start('west', 'west', 'west, host 1');
     await advance(3);
-    expect(declined()).toEqual(['east declines west-upgraded', 'west-upgraded declines east']);
-  });
-
-  it('is not reported as having other destinations', async () => {
-    start('a', 'team');
-    start('upgraded', 'team, reworded', '1.1.0');
-    start('edited', 'other team');
-    await advance(1);
-    const reported = ['upgraded', 'edited'].filter((peer) =>
-      replicas.get('a')?.sites.hasOtherDestinations(peer),
-    );
-    expect(reported).toEqual(['edited']);
+    expect(declined()).toEqual(['east declines west', 'west declines east']);
   });
 });
