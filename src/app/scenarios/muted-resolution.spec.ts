@@ -107,6 +107,13 @@ describe('a group whose sender stops under a silence', () => {
     expect(engine.notified).toEqual(['02:00:30 team A']);
   });
 
+  it('stays open if the server restarts too', async () => {
+    const engine = await (await stopped()).crash(10_000);
+    await engine.until('02:31');
+    await evaluate(engine, engine.clock.now(), 30);
+    expect(engine.notified).toEqual(['02:00:30 team A']);
+  });
+
   it('is resolved when the silence ends if its alerts do not return', async () => {
     const engine = await stopped();
     await engine.until('02:50');
