@@ -2,7 +2,7 @@ import type { LogReceiverRecord } from '../state/records/records.ts';
 import type { IntegrationLog, IntegrationLogs, SlotLog } from './dependencies.ts';
 import { later, type LoggedNotification } from './log/latest-notifications.ts';
 import type { LogEntry } from './log/log-entry.ts';
-import type { EntryOwner } from './log/notes.ts';
+import { type EntryOwner, NOTES } from './log/notes.ts';
 import type { SentNotification } from './log/receiver-log.ts';
 import { assignSlots, isUnmoved } from './log/slots.ts';
 import type { UnconfirmedAttempt, UndeliveredAlerts, WriteAhead } from './log/unconfirmed.ts';
@@ -69,7 +69,28 @@ export class TargetLog {
 
   record(groupKey: string, sent: SentNotification, nowMs: number): Promise<void> {
     const notes = { ...sent.notes, owner: this.#owner };
-    return this.slotOf(groupKey).record(groupKey, { ...sent, notes }, nowMs);
+    const saved = this.slotOf(groupKey).record(groupKey, { ...sent, notes }, nowMs);
+    if (sent.firing.length === 0) this.#closeOrphans(groupKey, sent, nowMs);
+    return saved;
+  }
+
+  /**
+   * Closes the entries of removed integrations with their group. They would swallow its next page once their integration is added
+   * again, or after a rollback. In a cluster, their marks still let a replica that has the integration send its resolution.
+   */
+  #closeOrphans(groupKey: string, { expiryMs, retention }: SentNotification, nowMs: number): void {
+    const slots = this.#knownSlots();
+    if (slots.length === 1) return;
+    const entries = slots.flatMap((each) => each.peek(groupKey) ?? []);
+    const assigned = new Set(assignSlots(this.#list, entries).values());
+    for (const entry of entries) {
+      // Without an owner, it may be an Alertmanager's, which has no marks.
+      const owner = NOTES.owner.read(entry);
+      if (assigned.has(entry.receiver.index) || entry.firing.length === 0 || !owner) continue;
+      const closed = { firing: [], resolved: [], receiverData: entry.receiverData, expiryMs };
+      const sent = { ...closed, notes: { owner }, ...(retention && { retention }) };
+      void this.#logs.of(entry.receiver).record(groupKey, sent, nowMs);
+    }
   }
 
   markUnconfirmed(groupKey: string, attempt: UnconfirmedAttempt, nowMs: number): Promise<void> {

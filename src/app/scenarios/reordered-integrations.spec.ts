@@ -174,3 +174,19 @@ receivers: [{ name: team, follow_ups: [{ after: 2m, unless: delivered, receiver:
     expect(await team.until('02:20:00')).toEqual([]);
   });
 });
+
+it.each([
+  ['webhook', 'a'],
+  ['webhook', 'a b'],
+  ['webhook', 'new b'],
+  ['email', 'a b'],
+] as const)('a removed %s swallows no page of the later list "%s"', async (type, list) => {
+  const team = await new Team(type).start('a b');
+  await team.edit('b');
+  team.engine.resolve('X');
+  await team.until('02:06:00');
+  await team.edit(list);
+  team.engine.fire('X');
+  const pages = list.split(' ').map((name) => `${name} X`);
+  expect(await team.until('02:07:00')).toEqual(pages.sort());
+});
