@@ -150,6 +150,11 @@ describe('the users', () => {
     expect(await edit(file, withUsers({ alice }))).toEqual({ alice: ALICE });
   });
 
+  it('keep their password if their line has lost its indentation', async () => {
+    const text = withUsers({ alice: ALICE }, { bob: BOB });
+    expect(await edit(file, text)).toEqual({ alice: ALICE, bob: BOB });
+  });
+
   it('are all removed if only a new one with an invalid hash is left', async () => {
     expect(await edit(file, withUsers({ carol: 'typo' }))).toEqual({ carol: decoyOf([]) });
   });

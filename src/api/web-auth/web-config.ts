@@ -93,7 +93,7 @@ export function loadWebConfig({
 
 /**
  * The users that apply while the file is invalid, so that a mistake elsewhere does not keep a removed user or password. A user
- * with an invalid hash keeps the previous password, because a typo must not lock out a sender of alerts.
+ * with an invalid hash or the wrong indentation keeps the previous password, because a typo must not lock out a sender of alerts.
  *
  * Returns `previous` if no user is readable, because an empty map disables authentication.
  */
@@ -105,7 +105,10 @@ export function usersOfInvalidFile(raw: string, previous: WebConfig['users']): W
     const hash = isValid ? new Secret(node.text) : previous.get(name);
     return [name, hash ?? new Secret(decoyOf([]))] as const;
   });
-  return entries.length > 0 ? new Map(entries) : previous;
+  const misindented = [...previous].filter(
+    ([name]) => isTreeMap(tree) && Object.hasOwn(tree, name),
+  );
+  return entries.length > 0 ? new Map([...misindented, ...entries]) : previous;
 }
 
 function fileShape() {
