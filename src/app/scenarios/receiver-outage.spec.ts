@@ -35,6 +35,7 @@ describe('an alert that fires and resolves while its receiver is down', () => {
   it('is sent once, as resolved, and then leaves its group', async () => {
     const engine = await missAlert();
     expect(await recover(engine)).toEqual(['chat -A']);
+    expect(engine.notifications[0]?.isOnlyMissed).toBe(true);
     expect([...engine.router.generation.dispatcher.groups()]).toEqual([]);
   });
 
@@ -126,6 +127,7 @@ describe('an alert that fires and resolves while its receiver is down', () => {
     engine.fire('C');
     await engine.until('02:16:20');
     expect(await recover(engine)).toEqual(['chat A', 'chat -A -B', 'chat -A -B C']);
+    expect(engine.notifications.filter(({ isOnlyMissed }) => isOnlyMissed)).toEqual([]);
   });
 
   it('is not sent if it resolved within group_wait', async () => {

@@ -335,7 +335,10 @@ describe('a rejected email', () => {
     ['AUTH', '535 5.7.8 wrong password', true],
   ])('of missed alerts: after %s gets %s, retry is %s', async (stage, reply, retry) => {
     const { notifier } = await rejecting(stage, reply);
-    const result = await notifier.notify(aNotification({ alerts: [resolved], missed }), signal);
+    const result = await notifier.notify(
+      aNotification({ alerts: [resolved], isOnlyMissed: true }),
+      signal,
+    );
     expect(result).toMatchObject({ kind: 'failed', retry });
   });
 
@@ -346,10 +349,18 @@ describe('a rejected email', () => {
     expect(result).toMatchObject({ kind: 'failed', retry: true });
   });
 
-  it('is submitted once per retry after its essential content was rejected too', async () => {
-    const { server, notifier } = await rejecting('mail', '554 5.7.1 rejected by policy');
-    for (let i = 0; i < 3; i++) await notifier.notify(aNotification(), signal);
-    expect(server.connections()).toBe(4);
+  it('falls back to its essential content once per flush, and is retried whole', async () => {
+    let isRejecting = true;
+    const { server, notifier } = await world({
+      server: { respond: (line) => (isRejecting && line === 'mail' ? '554 5.7.1 no' : undefined) },
+      config: { headers: { Subject: 'PAGE-P1' } },
+      templating: realTemplating(),
+    });
+    for (const nowMs of [1, 1, 1, 2]) await notifier.notify(aNotification({ nowMs }), signal);
+    expect(server.connections()).toBe(6);
+    isRejecting = false;
+    await notifier.notify(aNotification({ nowMs: 2 }), signal);
+    expect(server.mails.at(-1)?.data).toContain('Subject: PAGE-P1');
   });
 });
 
