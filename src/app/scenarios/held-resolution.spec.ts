@@ -21,6 +21,10 @@ receivers:
   - { name: phone, webhook_configs: [{ url: 'http://hook/' }] }`;
 const ESCALATION = `
 receivers: [{ name: chat, follow_ups: [{ unless: acknowledged, after: 20s, receiver: phone }] }]`;
+/** By default, an expired alert's resolution also waits for the end of its silence. */
+const RESOLVES_MUTED = {
+  extensions: 'receivers: [{ name: chat, mute_action: send_resolved_when_muted }]',
+};
 
 /** Pages `A`, and holds its resolution. `lasting` names alerts that fire for two hours without a resend. */
 async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
@@ -140,7 +144,7 @@ describe('a held resolution', () => {
   });
 
   it('of a silenced alert is sent when the hold ends', async () => {
-    const { cluster, silence, sent } = await startHold();
+    const { cluster, silence, sent } = await startHold(RESOLVES_MUTED);
     await silence('A');
     await cluster.advance(20 * MINUTE);
     expect(sent).toEqual([]);
@@ -149,7 +153,7 @@ describe('a held resolution', () => {
   });
 
   it('of a silenced alert is sent before the page of a new alert', async () => {
-    const { cluster, post, silence, sent } = await startHold();
+    const { cluster, post, silence, sent } = await startHold(RESOLVES_MUTED);
     await silence('A');
     await cluster.advance(3 * MINUTE);
     post(['B']);
@@ -165,7 +169,7 @@ describe('a held resolution', () => {
   });
 
   it('is retried if it fails after a silence has begun', async () => {
-    const { cluster, silence, sent, failing } = await startHold();
+    const { cluster, silence, sent, failing } = await startHold(RESOLVES_MUTED);
     await silence('A');
     failing.add('chat');
     await cluster.advance(25 * MINUTE);
