@@ -2,15 +2,15 @@
 // them again: they would change the common labels, from which templates choose a page's title, severity and channel.
 import { resolvedSinceOf } from '../../alerts/alert.ts';
 import { type Flush, isStillQueued } from '../flush.ts';
+import type { Integration } from '../notifier.ts';
 import { undeliveredTo } from '../obligations.ts';
-import type { Target } from '../pending-notification.ts';
 import type { Classified } from './classify.ts';
 import type { DecisionInput } from './decision-input.ts';
 
 /** See `DecisionInput.finishedAtMs`. */
 export function finishedAtMsOf(
   { unfinished, obligations }: Flush,
-  { name, integration }: Target,
+  { name, integration }: { readonly name: string; readonly integration: Integration },
 ): number | undefined {
   if (unfinished === undefined || undeliveredTo(name, obligations) !== undefined) return undefined;
   const isOwn = unfinished.integrations.some(
