@@ -7,6 +7,8 @@ import { BEGIN, labelsOf, type Step, timelineOf } from './timelines.ts';
 const AFTERWARDS_MS = 3 * 3_600_000;
 /** The recordings were made without garbage collection of the notification log. */
 const FLAGS = ['--data.maintenance-interval=500h'];
+/** The first release did not write it. The rest of an entry must match byte for byte. */
+const OWNER_NOTE = 'tocsin_owner';
 
 /** The externally visible behavior. Simultaneous events are unordered. */
 export interface Recorded {
@@ -23,9 +25,11 @@ export async function play(seed: number): Promise<Recorded> {
   const { main, steps } = timelineOf(seed);
   const engine = await Engine.start({ main, extensions: '' }, BEGIN, { flags: FLAGS });
   const entries: string[] = [];
-  engine.log.onRecord((record) =>
-    entries.push(Buffer.from(encodeMeshEntry(record)).toString('hex')),
-  );
+  engine.log.onRecord((record) => {
+    const receiverData = new Map(record.receiverData);
+    receiverData.delete(OWNER_NOTE);
+    entries.push(Buffer.from(encodeMeshEntry({ ...record, receiverData })).toString('hex'));
+  });
   for (const { afterMs, step } of steps) {
     await engine.clock.advance(afterMs);
     await perform(engine, step);
