@@ -3,7 +3,13 @@ import { MUTATIONS, NO_OVERRIDES } from './mutations.ts';
 import { generatePlan } from './plan/generate.ts';
 import type { Plan } from './plan/plan.ts';
 import { decodePlan, encodePlan } from './plan/saved-plan.ts';
-import { savedPlan, savedPlanNames, savedSnapshot, snapshotNames, snapshotOf } from './saved-plans.ts';
+import {
+  savedPlan,
+  savedPlanNames,
+  savedSnapshot,
+  snapshotNames,
+  snapshotOf,
+} from './saved-plans.ts';
 import { shrink } from './shrink.ts';
 import { run, runSteadily } from './testing.ts';
 
@@ -17,7 +23,8 @@ describe('a saved plan', () => {
     const steady = await runSteadily(plan);
     const { violations } = name === FAILS_IF_STEADY ? await run(plan) : steady;
     expect(violations).toEqual([]);
-    expect(steady.observations.deliveries).not.toEqual([]);
+    // A plan may have only rejected requests, but one without any request tests nothing.
+    expect(savedSnapshot(name)).toMatch(/^ +[\d:.]+ +r\d/m);
     // If the change is intended, run `npm run snapshots`, and explain it in the commit message.
     expect(snapshotOf(steady.observations)).toBe(savedSnapshot(name));
   });
