@@ -37,7 +37,7 @@ async function flap(engine: Engine, names: string): Promise<void> {
   await engine.clock.advance(240_000);
 }
 
-/** What the integration gets once it is back. */
+/** The notifications that the integration receives after it recovers. */
 async function recover(engine: Engine, name: string): Promise<string[]> {
   const before = engine.notified.length;
   engine.cut(name, false);
