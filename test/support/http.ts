@@ -11,7 +11,7 @@ export interface HttpRequestOptions {
   readonly method?: string;
   readonly headers?: OutgoingHttpHeaders;
   readonly body?: string | Uint8Array;
-  /** Timeout for the complete response. */
+  /** Timeout for the complete response. The default only detects a hang, however busy the host is. */
   readonly timeoutMs?: number;
   /** For keep-alive connections. By default, each request opens a new one. */
   readonly agent?: Agent;
@@ -22,7 +22,7 @@ export function httpRequest(
   url: string,
   requestOptions: HttpRequestOptions = {},
 ): Promise<HttpResponse> {
-  const { method = 'GET', headers = {}, body, timeoutMs = 10_000, agent } = requestOptions;
+  const { method = 'GET', headers = {}, body, timeoutMs = 60_000, agent } = requestOptions;
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       outgoing.destroy(new Error(`${method} ${url}: no response within ${timeoutMs} ms`));

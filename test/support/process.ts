@@ -94,7 +94,7 @@ export class ChildProgram {
 export async function untilReady(
   program: ChildProgram,
   url: string,
-  limitMs = 20_000,
+  limitMs = 90_000,
 ): Promise<void> {
   const deadline = Date.now() + limitMs;
   while (Date.now() < deadline) {
