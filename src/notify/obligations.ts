@@ -7,6 +7,8 @@ export type Obligation = { readonly alerts: ReadonlySet<LabelSet> } & (
       readonly cause: 'undelivered';
       /** Such as `team/webhook[0]`. */
       readonly integration: string;
+      /** Finds the integration after a reload has moved it. Not saved. */
+      readonly address?: string;
       /** When the flush began that found them due. */
       readonly atMs: number;
     }

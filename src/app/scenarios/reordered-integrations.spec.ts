@@ -60,6 +60,18 @@ receivers:
   }
 }
 
+it.each([
+  ['down a', 'a down'],
+  ['down', 'new down'],
+])('reports an alert that ended during an outage after "%s" became "%s"', async (before, after) => {
+  const team = await new Team('email').start(before, 'down');
+  team.engine.resolve('X');
+  await team.until('02:12:00');
+  await team.edit(after);
+  team.engine.cut('down', false);
+  expect(await team.until('02:30:00')).toEqual(['down -X']);
+});
+
 describe.each(['reload', 'restart'] as const)('after a %s', (by) => {
   it.each([
     ['adds one above', 'a', 'new a', ['new X']],
