@@ -25,7 +25,10 @@ export function groupMembers({ alerts, plan }: Evidence, alert: AlertHistory): A
   return alerts.filter((each) => keyOf(each) === keyOf(alert));
 }
 
-/** The mutes under which an alert of the group has expired. They may cover an outage of the sender, so they keep the group open. */
+/**
+ * The mutes under which an alert of the group has expired, and those that follow them before the next flush. They may cover an
+ * outage of the sender, so they keep the group open.
+ */
 export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval[] {
   const { posts, contract } = evidence;
   const expiries = groupMembers(evidence, alert).flatMap(({ id, firing }) =>
@@ -37,7 +40,12 @@ export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval
         evidence.conditions.expiryMs(post) + contract.boundMs,
       ]),
   );
-  return alert.muted.possibly.filter((each) => overlapsAny(each, expiries));
+  const mutes: Interval[] = [];
+  for (const mute of alert.muted.possibly) {
+    const gaps = mutes.map(([, toMs]): Interval => [toMs, toMs + contract.boundMs]);
+    if (overlapsAny(mute, [...expiries, ...gaps])) mutes.push(mute);
+  }
+  return mutes;
 }
 
 /** The notifications of one integration that list an alert. */
@@ -112,6 +120,7 @@ function closedGroupsMs(evidence: Evidence, integration: string, alert: AlertHis
     ...conditions.receiverOutages(integration),
     ...contract.combined,
     ...alert.offHours,
+    ...mutedExpiries(evidence, alert),
   ];
   const quiet = without([0, plan.endMs], union(members.flatMap(({ firing }) => firing.possibly)));
   return quiet.flatMap(([fromMs, toMs]) => {
