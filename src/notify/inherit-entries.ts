@@ -7,6 +7,7 @@ import { mayShowFiring } from './log/delivery-state.ts';
 import { loggedCallId, sentAtMs } from './log/log-entry.ts';
 import { NOTES } from './log/notes.ts';
 import type { SentNotification } from './log/receiver-log.ts';
+import { positionOf } from './log/slots.ts';
 import type { Target } from './pending-notification.ts';
 
 /** The notification log entries of one receiver or escalation step, for one group. */
@@ -63,5 +64,5 @@ export function inheritEntry(
     notes: existing === undefined ? { callId, inheritance } : { inheritance },
     expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
   };
-  void log.record(groupKey, entry, atMs);
+  void log.record(groupKey, entry, atMs, positionOf(existing ?? previous));
 }

@@ -67,8 +67,14 @@ export class TargetLog {
       .reduce<LoggedNotification | undefined>(later, undefined);
   }
 
-  record(groupKey: string, sent: SentNotification, nowMs: number): Promise<void> {
-    const notes = { ...sent.notes, owner: this.#owner };
+  /** `position` is the integration's at the time of the notification, under which the history has its request. */
+  record(
+    groupKey: string,
+    sent: SentNotification,
+    nowMs: number,
+    position = this.#owner.position,
+  ): Promise<void> {
+    const notes = { ...sent.notes, owner: { ...this.#owner, position } };
     const saved = this.slotOf(groupKey).record(groupKey, { ...sent, notes }, nowMs);
     if (sent.firing.length === 0) this.#closeOrphans(groupKey, sent, nowMs);
     return saved;
