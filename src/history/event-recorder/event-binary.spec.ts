@@ -9,6 +9,7 @@ function linesOf(name: string): readonly string[] {
     .split('\n');
 }
 
+// Alertmanager writes map entries in random order. The fixture has them sorted.
 it('encodes events to the same bytes as Alertmanager', () => {
   const binary = linesOf('events-golden.jsonl').map((json) => eventBinary(json));
   expect(binary.map((bytes) => Buffer.from(bytes).toString('base64'))).toEqual(

@@ -1,10 +1,9 @@
-import { beforeAll, describe, expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 import type { Alert } from '../../alerts/alert.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { parseAlertTime } from '../../base/time/time-format.ts';
 import { finish } from '../../base/time-slices.ts';
-import { createAlertHash } from '../../labels/alert-hash.ts';
 import { createMatcher } from '../../labels/matchers/matcher.ts';
 import type { Integration } from '../../notify/notifier.ts';
 import type { Flush, FlushReport, MutedRecord } from '../../notify/flush.ts';
@@ -13,34 +12,29 @@ import { msToNs } from '../../state/records/records.ts';
 import { RouteTree } from '../../routing/tree/route.ts';
 import { aRoute } from '../../routing/tree/testing/builders.ts';
 import type { EventData, EventGroup } from './event.ts';
-import { eventJson, type EventOrigin } from './event-json.ts';
+import { eventJson } from './event-json.ts';
 import { FlushTrace } from '../../notify/flush-trace.ts';
 import { FlushEvents } from './flush-events.ts';
 
-/** Events recorded from Alertmanager 0.34, with timestamps truncated to milliseconds. */
+/** Events recorded from Alertmanager 0.35.1, with `@timestamp` truncated to milliseconds and another host name. */
 const golden = readFileSync(new URL('events-golden.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as unknown);
 
-/** A time on the day of the recording. The hour defaults to 19. */
+/** A time in the hour of the recording, as minutes and seconds. */
 function at(time: string): number {
-  return Date.parse(`2026-12-19T${time.length < 10 ? `19:${time}` : time}Z`);
+  return Date.parse(`2027-01-09T23:${time}Z`);
 }
-
-let origin: EventOrigin;
-beforeAll(async () => {
-  origin = { instance: 'am-0', hash: await createAlertHash() };
-});
 
 function written(data: EventData, atMs: number, clusterPosition = 0): unknown {
-  return JSON.parse(finish(eventJson({ atMs, clusterPosition, data }, origin)));
+  return JSON.parse(finish(eventJson({ atMs, clusterPosition, data }, 'am-0')));
 }
 
-const build = new AlertBuilder(at('02:15.100'));
+const build = new AlertBuilder(at('09:54.083'));
 const receivedUntil = {
-  endsAtMs: at('07:20.454'),
-  endsAtDetail: { nanos: 896_820, offsetMinutes: 0 },
+  endsAtMs: at('14:59.228'),
+  endsAtDetail: { nanos: 592_980, offsetMinutes: 0 },
 };
 const critical = build.alert({
   ...receivedUntil,
@@ -56,12 +50,12 @@ const disk = build.alert({
   labels: { alertname: 'Disk', team: 'db', cluster: 'b' },
   startsAtMs: diskStart?.ms ?? 0,
   startsAtDetail: diskStart?.detail,
-  endsAtMs: at('02:22.010'),
+  endsAtMs: at('10:00.784'),
 });
 const noise = build.alert({ labels: { alertname: 'Noise', cluster: 'b' } });
-const setAtNs = msToNs(at('02:20.137')) + 804_214n;
+const setAtNs = msToNs(at('09:59.043')) + 599_924n;
 const silence: SilenceRecord = {
-  id: 'cb93a463-1c5f-4c14-93a2-26822a701cd1',
+  id: '96d67a54-de70-4aac-9e9b-348fe4a8445e',
   matcherSets: [
     [
       { operator: '=~', name: 'alertname', value: 'No.*' },
@@ -69,11 +63,11 @@ const silence: SilenceRecord = {
     ],
   ],
   startsAtNs: setAtNs,
-  endsAtNs: msToNs(at('20:02:20.100')),
+  endsAtNs: msToNs(Date.parse('2027-01-10T00:09:58.869Z')),
   updatedAtNs: setAtNs,
   createdBy: 'me',
   comment: 'c',
-  annotations: {},
+  annotations: { ticket: 'OPS-1', empty: '' },
   expiresAtNs: 0n,
 };
 const rule = {
@@ -100,30 +94,30 @@ describe('eventJson matches Alertmanager', () => {
   const kinds: readonly [line: number, atMs: number, data: EventData][] = [
     [
       0,
-      at('02:19.807'),
+      at('09:58.475'),
       {
         kind: 'alertmanager_startup_event',
-        version: '',
-        buildContext: '(go=go1.26.8, platform=linux/amd64, user=, date=, tags=unknown)',
+        version: '0.35.1',
+        buildContext: '(go=go1.27.5, platform=linux/amd64, user=, date=, tags=unknown)',
       },
     ],
-    [1, at('02:20.138'), { kind: 'silence_created', silence }],
-    [2, at('02:20.454'), { kind: 'alert_created', alert: critical }],
-    [3, at('02:20.455'), { kind: 'alert_grouped', alert: warning, group: groupOf(warning) }],
+    [1, at('09:59.043'), { kind: 'silence_created', silence }],
+    [2, at('09:59.228'), { kind: 'alert_created', alert: critical }],
+    [3, at('09:59.228'), { kind: 'alert_grouped', alert: warning, group: groupOf(warning) }],
     [
       7,
-      at('02:22.995'),
+      at('10:00.932'),
       {
         kind: 'silence_updated',
         silence: {
           ...silence,
-          startsAtNs: msToNs(at('02:20.100')),
-          endsAtNs: msToNs(at('21:02:22.989')),
-          updatedAtNs: msToNs(at('02:22.995')) + 784_982n,
+          startsAtNs: msToNs(at('09:59.043')),
+          endsAtNs: msToNs(Date.parse('2027-01-10T01:10:00.878Z')),
+          updatedAtNs: msToNs(at('10:00.932')) + 481_704n,
         },
       },
     ],
-    [10, at('02:29.288'), { kind: 'alertmanager_shutdown_event' }],
+    [10, at('10:04.272'), { kind: 'alertmanager_shutdown_event' }],
   ];
   for (const [line, atMs, data] of kinds)
     it(data.kind, () => {
@@ -192,8 +186,8 @@ describe('FlushEvents', () => {
       routes: tree.routes,
       ruleFor: () => rule,
       silence: (id) => (id === silence.id ? silence : undefined),
-      record: (data, atMs = at('02:23.456')) => void events.push([data, atMs]),
-      newId: () => '22219ea2-6fbe-446d-a604-e7058c31587d',
+      record: (data, atMs = at('10:02.344')) => void events.push([data, atMs]),
+      newId: () => '3817295c-5ab2-4356-972c-722ca117c1d2',
     });
   }
 
@@ -205,7 +199,7 @@ describe('FlushEvents', () => {
       ids: [silence.id],
       alerts: 1,
     };
-    record(flushOf([noise], at('02:20.455')), { muted: [muted], success: true });
+    record(flushOf([noise], at('09:59.228')), { muted: [muted], success: true });
     expect(lines()).toEqual([golden[4]]);
   });
 
@@ -218,47 +212,47 @@ describe('FlushEvents', () => {
       ids: [critical.labels.fingerprint],
       alerts: 1,
     };
-    record(flushOf([critical, warning], at('02:20.457')), {
+    record(flushOf([critical, warning], at('09:59.264')), {
       muted: [inhibited],
-      integrations: [sentAt(at('02:20.515'), 'first notification')],
+      integrations: [sentAt(at('09:59.532'), 'first notification')],
     });
     expect(lines()).toEqual([golden[5], golden[6]]);
 
     events = [];
-    const over = { ...critical, endsAtMs: at('02:22.010'), endsAtDetail: undefined };
-    record(flushOf([over, warning], at('02:23.450'), [over]), {
-      integrations: [sentAt(at('02:23.464'), 'new alerts added')],
+    const over = { ...critical, endsAtMs: at('10:00.784'), endsAtDetail: undefined };
+    record(flushOf([over, warning], at('10:02.264'), [over]), {
+      integrations: [sentAt(at('10:02.308'), 'new alerts added')],
     });
     expect(lines()).toEqual([golden[9]]);
   });
 
   it('records resolved alerts after their notification', () => {
     open();
-    record(flushOf([disk], at('02:23.450'), [disk]), { success: true });
+    record(flushOf([disk], at('10:02.264'), [disk]), { success: true });
     expect(lines()).toEqual([golden[8]]);
   });
 
-  it('lists only the alerts that the integration was sent', () => {
+  it('lists the alerts that were not sent, and the others with the status that was sent', () => {
     open();
     const trace = new FlushTrace();
-    trace.attempted(webhook, [{ alert: warning, status: 'firing' }], { kind: 'sent' }, 0);
+    trace.attempted(webhook, [{ alert: warning, status: 'resolved' }], { kind: 'sent' }, 0);
     record(
-      { ...flushOf([critical, warning], at('02:23.450'), [critical]), trace },
+      { ...flushOf([critical, warning], at('10:02.264'), [critical]), trace },
       {
-        integrations: [sentAt(at('02:23.464'), 'first notification')],
+        muted: [{ labels: warning.labels, by: 'silence', ids: [], alerts: 1 }],
+        integrations: [sentAt(at('10:02.308'), 'first notification')],
       },
     );
-    expect(events.map(([data]) => data)).toMatchObject([
-      { notification: { alerts: [{ alert: warning }], unmuted: [{}, {}] } },
-    ]);
+    const unmuted = [critical, warning].map((alert) => ({ alert, status: 'resolved' }));
+    expect(events.map(([data]) => data)).toMatchObject([{ notification: { unmuted, muted: [] } }]);
   });
 
   it('restarts flush numbering after a group resolves', () => {
     open();
     const flush = (resolved: readonly Alert[]): void =>
-      record(flushOf([critical], at('02:23.450'), resolved), {
+      record(flushOf([critical], at('10:02.264'), resolved), {
         success: true,
-        integrations: [sentAt(at('02:23.464'), 'first notification')],
+        integrations: [sentAt(at('10:02.308'), 'first notification')],
       });
     flush([]);
     flush([critical]);

@@ -1,10 +1,9 @@
 import { type Alert, alertName, isResolvedAt, ZERO_TIME_MS } from '../../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { InhibitRuleConfig } from '../../muting/inhibition/schema.ts';
-import type { AlertHash } from '../../labels/alert-hash.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { formatMatcher, type MatchOperator } from '../../labels/matchers/matcher.ts';
-import type { Pairs } from '../../labels/pairs.ts';
+import { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert, NotificationReason } from '../../notify/notifier.ts';
 import { groupKeyHash } from '../../receivers/payload/group-key-hash.ts';
 import type { MatcherRecord, SilenceRecord } from '../../state/records/records.ts';
@@ -15,35 +14,28 @@ import {
   list,
   long,
   message,
+  stringMap,
   text,
   timestamp,
   timestampOfNs,
 } from './proto-json.ts';
 
-/** Values shared by all events of a process. */
-export interface EventOrigin {
-  /** Host name. */
-  readonly instance: string;
-  /** The alert hash of the notification log. */
-  readonly hash: AlertHash;
-}
-
 /**
- * Encodes an event as Alertmanager does: the protobuf JSON of `eventrecorder.proto`, without default values. Runs in
- * steps, because a notification may have thousands of alerts.
+ * Encodes an event as Alertmanager does: the protobuf JSON of its `events/v2` schema, without default values. Runs in
+ * steps, because a notification may have thousands of alerts. `instance` is the host name.
  */
-export function* eventJson(event: RecordedEvent, origin: EventOrigin): Steps<string> {
+export function* eventJson(event: RecordedEvent, instance: string): Steps<string> {
   const { data, atMs, clusterPosition } = event;
   const name = data.kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
   return message({
     '@timestamp': timestamp(atMs),
-    instance: text(origin.instance),
-    data: message({ [name]: message(yield* dataFields(data, atMs, origin)) }),
+    instance: text(instance),
+    data: message({ [name]: message(yield* dataFields(data, atMs)) }),
     clusterPosition: clusterPosition === 0 ? undefined : String(clusterPosition),
   });
 }
 
-function* dataFields(data: EventData, atMs: number, { hash }: EventOrigin): Steps<Fields> {
+function* dataFields(data: EventData, atMs: number): Steps<Fields> {
   switch (data.kind) {
     case 'alertmanager_startup_event':
       return { version: text(data.version), buildContext: text(data.buildContext) };
@@ -54,11 +46,11 @@ function* dataFields(data: EventData, atMs: number, { hash }: EventOrigin): Step
     case 'alert_grouped':
     case 'alert_resolved':
       return {
-        alert: groupedAlert(data.alert, isResolvedAt(data.alert, atMs), hash),
+        alert: groupedAlert(data.alert, isResolvedAt(data.alert, atMs)),
         groupInfo: message(groupFields(data.group)),
       };
     case 'notification':
-      return yield* notificationFields(data.notification, hash);
+      return yield* notificationFields(data.notification);
     case 'silence_created':
     case 'silence_updated':
       return { silence: silenceJson(data.silence) };
@@ -82,25 +74,21 @@ const REASONS: Readonly<Record<NotificationReason, string | undefined>> = {
   unknown: undefined,
 };
 
-function* notificationFields(sent: SentNotification, hash: AlertHash): Steps<Fields> {
-  const { group, reason, index } = sent;
+function* notificationFields(sent: SentNotification): Steps<Fields> {
+  const { group, reason, index, unmuted, muted } = sent;
   const alerts: string[] = [];
-  yield* forEachInSteps(sent.alerts, ({ alert, status }) => {
+  yield* forEachInSteps([...unmuted, ...muted], ({ alert, status }) => {
     // Firing alerts are reported without their expected end time.
     const shown = status === 'firing' ? { ...alert, ...NO_END } : alert;
-    alerts.push(groupedAlert(shown, status === 'resolved', hash));
+    alerts.push(groupedAlert(shown, status === 'resolved'));
   });
-  const hashes = (of: readonly LabelSet[]): string | undefined =>
-    list(of.map((labels) => `{"hash":"${hash(labels)}"}`));
-  const labelsOf = (wanted: FlushedAlert['status']): LabelSet[] =>
-    sent.unmuted.flatMap(({ alert, status }) => (status === wanted ? [alert.labels] : []));
   yield;
   const reasonName = REASONS[reason];
   return {
     alerts: list(alerts),
-    firingAlerts: hashes(labelsOf('firing')),
-    resolvedAlerts: hashes(labelsOf('resolved')),
-    mutedAlerts: hashes(sent.muted),
+    firingAlerts: references(unmuted.filter(({ status }) => status === 'firing')),
+    resolvedAlerts: references(unmuted.filter(({ status }) => status === 'resolved')),
+    mutedAlerts: references(muted),
     groupInfo: message({
       ...groupFields(group),
       matchers: list(group.route.matchers.map(matcherJson)),
@@ -119,23 +107,27 @@ function groupFields({ route, labels }: EventGroup): Fields {
   const groupKey = route.groupKey(labels);
   return {
     groupKey: text(groupKey),
-    groupLabels: labelsJson(labels),
+    groupLabels: stringMap(labels),
     groupId: text(groupKeyHash({ groupKey })),
     receiverName: text(route.options.receiver),
   };
 }
 
-function groupedAlert(alert: Alert, resolved: boolean, hash: AlertHash): string {
-  return message({ hash: long(hash(alert.labels)), details: alertJson(alert, resolved) });
+function references(alerts: readonly FlushedAlert[]): string | undefined {
+  return list(alerts.map(({ alert }) => message({ fingerprint: fingerprintJson(alert.labels) })));
+}
+
+function groupedAlert(alert: Alert, resolved: boolean): string {
+  return message({ fingerprint: fingerprintJson(alert.labels), details: alertJson(alert, resolved) });
 }
 
 function alertJson(alert: Alert, resolved: boolean): string {
   const { labels, annotations, startsAtMs, startsAtDetail, endsAtMs, endsAtDetail } = alert;
   return message({
-    fingerprint: long(decimal(labels.fingerprint)),
+    fingerprint: fingerprintJson(labels),
     name: text(alertName(alert)),
-    labels: labelsJson(labels),
-    annotations: labelsJson(annotations),
+    labels: stringMap(labels),
+    annotations: stringMap(annotations),
     startsAt: timestamp(startsAtMs, startsAtDetail?.nanos),
     endsAt: timestamp(endsAtMs, endsAtDetail?.nanos),
     resolved: resolved ? 'true' : undefined,
@@ -143,14 +135,11 @@ function alertJson(alert: Alert, resolved: boolean): string {
 }
 
 function mutedAlert(labels: LabelSet): string {
-  return message({ labels: labelsJson(labels), fingerprint: long(decimal(labels.fingerprint)) });
+  return message({ labels: stringMap(labels), fingerprint: fingerprintJson(labels) });
 }
 
-function labelsJson(pairs: Pairs): string {
-  const labels = pairs.names.map((name, i) =>
-    message({ key: text(name), value: text(pairs.values[i] ?? '') }),
-  );
-  return message({ labels: list(labels) });
+function fingerprintJson(labels: LabelSet): string | undefined {
+  return long(decimal(labels.fingerprint));
 }
 
 function decimal(fingerprint: string): bigint {
@@ -178,6 +167,7 @@ function silenceJson(silence: SilenceRecord): string {
   return message({
     id: text(silence.id),
     matchers: sets[0],
+    annotations: stringMap(Pairs.of(silence.annotations)),
     startsAt: timestampOfNs(silence.startsAtNs),
     endsAt: timestampOfNs(silence.endsAtNs),
     updatedAt: timestampOfNs(silence.updatedAtNs),

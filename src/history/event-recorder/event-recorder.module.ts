@@ -11,7 +11,6 @@ import { TimeSlices } from '../../base/time-slices.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { HttpClientModule } from '../../http-client/http-client.module.ts';
 import { HttpClients } from '../../http-client/http-clients.ts';
-import { AlertHasher } from '../../labels/alert-hash.ts';
 import { SilencesModule } from '../../muting/silences/silences.module.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { ActiveRoutes } from '../../generation/active-routes.ts';
@@ -38,7 +37,6 @@ import {
         Silences,
         HttpClients,
         ClusterConnection,
-        AlertHasher,
         StandardOutput,
         Flags,
         Registry,
@@ -55,7 +53,6 @@ import {
         silences,
         { deps: http },
         { cluster },
-        { hash },
         output,
         flags,
         registry,
@@ -71,7 +68,6 @@ import {
               silences,
               http,
               cluster,
-              hash,
               output,
               registry,
               slices,

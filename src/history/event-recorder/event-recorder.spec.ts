@@ -48,7 +48,7 @@ beforeEach(() => {
     slices: new TimeSlices(clock),
     metrics: new EventRecorderMetrics(registry, () => recorder.queueLength),
     problems: new OutputProblems(clock, logger),
-    origin: { instance: 'am-0', hash: () => 1n },
+    instance: 'am-0',
     clusterPosition: () => 0,
     outputs: (config) =>
       config.files.map(

@@ -5,7 +5,7 @@ import type { Logger } from '../../base/logger.ts';
 import { QueueLimit } from '../../base/memory/queue-limit.ts';
 import type { Steps, TimeSlices } from '../../base/time-slices.ts';
 import type { EventData, RecordedEvent } from './event.ts';
-import { eventJson, type EventOrigin } from './event-json.ts';
+import { eventJson } from './event-json.ts';
 import type { EventRecorderMetrics } from './event-recorder.metrics.ts';
 import type { EncodedEvent, EventOutput } from './output.ts';
 import type { OutputProblems } from './output-problems.ts';
@@ -27,7 +27,8 @@ export interface EventRecorderDeps {
   readonly slices: TimeSlices;
   readonly metrics: EventRecorderMetrics;
   readonly problems: OutputProblems;
-  readonly origin: EventOrigin;
+  /** Host name. */
+  readonly instance: string;
   /** The position of this replica. */
   readonly clusterPosition: () => number;
   /** Returns one opener per configured output. Each may throw. */
@@ -129,7 +130,7 @@ export class EventRecorder {
     for (const event of events) {
       const { kind } = event.data;
       try {
-        encoded.push({ kind, json: yield* eventJson(event, this.#deps.origin) });
+        encoded.push({ kind, json: yield* eventJson(event, this.#deps.instance) });
       } catch (error) {
         this.#deps.metrics.serializeFailed(kind);
         this.#deps.problems.note(kind, messageOf(error), stackOf(error));

@@ -13,6 +13,8 @@ const { BOOL, ENUM, MESSAGE, STRING, UINT64 } = FieldDescriptorProto_Type;
 const { OPTIONAL, REPEATED } = FieldDescriptorProto_Label;
 const TIMESTAMP = 'google.protobuf.Timestamp';
 const DURATION = 'google.protobuf.Duration';
+/** In a descriptor, a `map<string, string>` is a repeated field of such a message. */
+const MAP_ENTRY = 'StringMapEntry';
 
 /** `type` is a scalar type or the name of a message or enum. */
 type Field = readonly [
@@ -40,7 +42,7 @@ const ENUMS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** The messages of Alertmanager's `eventrecorder.proto`, with fields keyed by JSON name. */
+/** The messages of Alertmanager's `events/v2/events.proto`, with fields keyed by JSON name. */
 const MESSAGES: Readonly<Record<string, Readonly<Record<string, Field>>>> = {
   Event: {
     '@timestamp': [1, TIMESTAMP],
@@ -63,21 +65,20 @@ const MESSAGES: Readonly<Record<string, Readonly<Record<string, Field>>>> = {
   Startup: { version: [1, STRING], buildContext: [2, STRING] },
   AlertCreated: { alert: [1, 'Alert'] },
   AlertInGroup: { alert: [1, 'GroupedAlert'], groupInfo: [2, 'Group'] },
-  LabelSet: { labels: [1, 'LabelPair', 'repeated'] },
-  LabelPair: { key: [1, STRING], value: [2, STRING] },
+  [MAP_ENTRY]: { key: [1, STRING], value: [2, STRING] },
   Alert: {
     fingerprint: [1, UINT64],
     name: [2, STRING],
-    labels: [3, 'LabelSet'],
-    annotations: [4, 'LabelSet'],
+    labels: [3, MAP_ENTRY, 'repeated'],
+    annotations: [4, MAP_ENTRY, 'repeated'],
     startsAt: [5, TIMESTAMP],
     endsAt: [6, TIMESTAMP],
     resolved: [7, BOOL],
   },
-  GroupedAlert: { hash: [1, UINT64], details: [2, 'Alert'] },
+  GroupedAlert: { fingerprint: [1, UINT64], details: [2, 'Alert'] },
   Group: {
     groupKey: [1, STRING],
-    groupLabels: [2, 'LabelSet'],
+    groupLabels: [2, MAP_ENTRY, 'repeated'],
     groupId: [3, STRING],
     receiverName: [4, STRING],
     matchers: [5, 'Matcher', 'repeated'],
@@ -98,6 +99,7 @@ const MESSAGES: Readonly<Record<string, Readonly<Record<string, Field>>>> = {
   Silence: {
     id: [1, STRING],
     matchers: [2, 'Matcher', 'repeated'],
+    annotations: [3, MAP_ENTRY, 'repeated'],
     startsAt: [4, TIMESTAMP],
     endsAt: [5, TIMESTAMP],
     updatedAt: [6, TIMESTAMP],
@@ -113,7 +115,7 @@ const MESSAGES: Readonly<Record<string, Readonly<Record<string, Field>>>> = {
   },
   MatcherSet: { matchers: [1, 'Matcher', 'repeated'] },
   SilenceMuted: { silence: [1, 'Silence'], mutedAlert: [2, 'MutedAlert'] },
-  MutedAlert: { labels: [1, 'LabelSet'], fingerprint: [2, UINT64] },
+  MutedAlert: { labels: [1, MAP_ENTRY, 'repeated'], fingerprint: [2, UINT64] },
   InhibitionMuted: {
     inhibitRules: [1, 'InhibitRule', 'repeated'],
     mutedAlert: [2, 'MutedAlert'],
@@ -133,7 +135,7 @@ export const EventSchema = buildEventSchema();
 function buildEventSchema(): DescMessage {
   const imports = [file_google_protobuf_timestamp, file_google_protobuf_duration];
   const file = create(FileDescriptorProtoSchema, {
-    name: 'eventrecorder.proto',
+    name: 'events.proto',
     syntax: 'proto3',
     dependency: imports.map(({ proto }) => proto.name),
     enumType: Object.entries(ENUMS).map(([name, values]) => ({
@@ -142,6 +144,7 @@ function buildEventSchema(): DescMessage {
     })),
     messageType: Object.entries(MESSAGES).map(([name, fields]) => ({
       name,
+      options: { mapEntry: name === MAP_ENTRY },
       field: Object.entries(fields).map(([jsonName, field]) => describeField(jsonName, field)),
     })),
   });

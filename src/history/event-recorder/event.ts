@@ -22,11 +22,9 @@ export interface SentNotification {
   readonly reason: NotificationReason;
   readonly integration: string;
   readonly index: number;
-  /** The alerts in the notification. */
-  readonly alerts: readonly FlushedAlert[];
   /** All unmuted alerts of the group, including resolved ones that the integration does not send. */
   readonly unmuted: readonly FlushedAlert[];
-  readonly muted: readonly LabelSet[];
+  readonly muted: readonly FlushedAlert[];
 }
 
 /** Event payload. `kind` is Alertmanager's event type, as in its metrics and, in camel case, its JSON. */

@@ -6,9 +6,10 @@ import {
   shouldNotify,
   type MutedRecord,
 } from '../../notify/flush.ts';
+import type { FlushedAlert } from '../../notify/notifier.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
 import type { Route } from '../../routing/tree/route.ts';
-import type { EventData, EventGroup } from './event.ts';
+import type { EventData, EventGroup, SentNotification } from './event.ts';
 
 /** Dependencies of {@link FlushEvents}, valid for one configuration. */
 export interface FlushContext {
@@ -66,7 +67,6 @@ export class FlushEvents {
     if (isResolved) this.#groups.delete(key);
     else this.#groups.set(key, state);
     const mutedLabels = new Set(muted.flatMap(({ labels }) => labels ?? []));
-    const unmuted = flush.alerts.filter(({ alert }) => !mutedLabels.has(alert.labels));
     for (const outcome of integrations) {
       const { kind, integration, index, reason } = outcome;
       if (kind !== 'sent' || !shouldNotify(reason)) continue;
@@ -83,9 +83,7 @@ export class FlushEvents {
         reason,
         integration,
         index,
-        alerts: sent?.alerts ?? unmuted,
-        unmuted,
-        muted: [...mutedLabels],
+        ...splitByMute(flush.alerts, sent?.alerts ?? [], mutedLabels),
       };
       this.#deps.record({ kind: 'notification', notification }, outcome.finishedAtMs);
     }
@@ -105,4 +103,22 @@ export class FlushEvents {
         if (silence !== undefined) yield { kind: 'silence_muted_alert', silence, labels };
       }
   }
+}
+
+/** `sent` overrides the flush's snapshot, because a retry has newer states, and a muted group's recovery is sent. */
+function splitByMute(
+  snapshot: readonly FlushedAlert[],
+  sent: readonly FlushedAlert[],
+  mutedLabels: ReadonlySet<LabelSet>,
+): Pick<SentNotification, 'unmuted' | 'muted'> {
+  const byFingerprint = (alerts: readonly FlushedAlert[]): Map<string, FlushedAlert> =>
+    new Map(alerts.map((each) => [each.alert.labels.fingerprint, each]));
+  const unmuted = byFingerprint([
+    ...snapshot.filter(({ alert }) => !mutedLabels.has(alert.labels)),
+    ...sent,
+  ]);
+  return {
+    unmuted: [...unmuted.values()],
+    muted: snapshot.filter(({ alert }) => !unmuted.has(alert.labels.fingerprint)),
+  };
 }

@@ -1,3 +1,4 @@
+import type { Pairs } from '../../labels/pairs.ts';
 import { NS_PER_MS, nsToMs } from '../../state/records/records.ts';
 
 // Protobuf JSON is built from string fragments, not with a schema, so that a large event can be built in time slices.
@@ -25,6 +26,12 @@ export function text(value: string): string | undefined {
 /** Undefined for an empty list. */
 export function list(items: readonly string[]): string | undefined {
   return items.length === 0 ? undefined : `[${items.join(',')}]`;
+}
+
+/** A `map<string, string>`; undefined if it is empty. Unlike a field, an entry keeps an empty value. */
+export function stringMap({ names, values }: Pairs): string | undefined {
+  const entries = names.map((name, i) => `${text(name) ?? '""'}:${text(values[i] ?? '') ?? '""'}`);
+  return entries.length === 0 ? undefined : `{${entries.join(',')}}`;
 }
 
 /** A 64-bit integer, which protobuf JSON quotes. */

@@ -5,7 +5,7 @@ import { KAFKA_DEFAULTS } from './open-outputs.ts';
 import { eventRecorderSchema } from './schema.ts';
 import { WEBHOOK_DEFAULTS } from './webhook-output.ts';
 
-const NAME = 'Identifies the output in metrics and logs, instead of its destination.';
+const NAME = 'Identifies the output in metrics and logs, instead of its destination. Alertmanager requires it.';
 
 const webhookDocs: SectionDocs = {
   keys: {
@@ -73,7 +73,7 @@ export const eventRecorderDocs: SectionDocs = {
       section: { keys: { name: NAME, path: required('File to append to.') } },
     },
     stdout_outputs: {
-      text: 'Write events to standard output. Enable it with `[{}]`.',
+      text: 'Write events to standard output. Enable it with `[{ name: stdout }]`.',
       section: { keys: { name: NAME } },
     },
     webhook_outputs: { text: 'Post events to HTTP endpoints.', section: webhookDocs },

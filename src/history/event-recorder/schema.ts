@@ -16,7 +16,7 @@ import type { HttpConfig, TlsConfig } from '../../http-client/config/schema.ts';
 import { joinTlsPaths, tlsConfig } from '../../http-client/config/tls-schema.ts';
 
 export interface NamedOutput {
-  /** Replaces the destination in metrics and logs. Alertmanager requires it since 0.35. */
+  /** Replaces the destination in metrics and logs. Alertmanager requires it. */
   readonly name?: string | undefined;
 }
 
@@ -64,7 +64,7 @@ export function eventRecorderSchema(): Schema<EventRecorderConfig | undefined> {
     webhook_outputs: list(webhookOutput()),
     kafka_outputs: list(kafkaOutput()),
     stdout_outputs: list(
-      transform(object({ name: outputName() }), (given) => ({ name: given?.name })),
+      transform(object({ name: nonEmptyText() }), (given) => ({ name: given?.name })),
     ),
   });
   return transform(fields, (given, report) => {
@@ -77,16 +77,6 @@ export function eventRecorderSchema(): Schema<EventRecorderConfig | undefined> {
       kafka: given.kafka_outputs ?? [],
       stdout: given.stdout_outputs ?? [],
     };
-  });
-}
-
-function outputName(): Schema<string | undefined> {
-  return transform(nonEmptyText(), (name, report) => {
-    if (name !== undefined && !/^[\w.-]{1,128}$/.test(name))
-      report(
-        'invalid output name: expected at most 128 letters, digits, dots, hyphens and underscores',
-      );
-    return name;
   });
 }
 
@@ -118,7 +108,7 @@ export function joinRecorderPaths(
 }
 
 function fileOutput(): Schema<EventFile> {
-  return transform(object({ name: outputName(), path: nonEmptyText() }), (given, report) => {
+  return transform(object({ name: nonEmptyText(), path: nonEmptyText() }), (given, report) => {
     if (given !== undefined && given.path === undefined) {
       report('event_recorder file output requires a path');
     }
@@ -128,7 +118,7 @@ function fileOutput(): Schema<EventFile> {
 
 function webhookOutput(): Schema<EventWebhook> {
   const fields = object({
-    name: outputName(),
+    name: nonEmptyText(),
     url: secretUrl(),
     http_config: httpConfig(),
     timeout: promDuration(),
@@ -176,7 +166,7 @@ const FORMATS = ['json', 'protobuf'];
 
 function kafkaOutput(): Schema<EventKafka> {
   const fields = object({
-    name: outputName(),
+    name: nonEmptyText(),
     brokers: list(text()),
     topic: nonEmptyText(),
     client_id: nonEmptyText(),
