@@ -239,6 +239,13 @@ describe('role_arn', () => {
     expect(stsRequests().map(formOf)).toMatchObject([{ RoleArn: ROLE, ExternalId: 'tenant' }]);
   });
 
+  it('names and tags the role session', async () => {
+    await publish(build({ ...sigv4, session_name: 'alerts', tags: { team: 'shop' } }));
+    expect(stsRequests().map(formOf)).toMatchObject([
+      { RoleSessionName: 'alerts', 'Tags.member.1.Key': 'team', 'Tags.member.1.Value': 'shop' },
+    ]);
+  });
+
   it('sends the STS request as it was signed', async () => {
     await publish(build(sigv4));
     const [{ headers, body }] = stsRequests() as [Received];

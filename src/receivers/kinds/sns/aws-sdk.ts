@@ -61,7 +61,7 @@ export async function resolveIdentity(config: SigV4Config, deps: LookupDeps): Pr
 
 function providerFor(config: SigV4Config, region: string, deps: LookupDeps): Provider {
   const { sender, clock, signal, environment } = deps;
-  const { accessKey, secretKey, profile, roleArn, externalId } = config;
+  const { accessKey, secretKey, profile, roleArn, externalId, sessionName, tags } = config;
   // The notification is retried as a whole, so the SDK need not retry.
   const clientConfig = {
     requestHandler: new SdkRequestHandler(sender, clock, signal),
@@ -86,9 +86,10 @@ function providerFor(config: SigV4Config, region: string, deps: LookupDeps): Pro
     clientConfig: { ...clientConfig, region },
     params: {
       RoleArn: roleArn,
-      RoleSessionName: `tocsin-${clock.now()}`,
+      RoleSessionName: sessionName ?? `tocsin-${clock.now()}`,
       DurationSeconds: ROLE_DURATION_SECONDS,
       ExternalId: externalId,
+      Tags: tags && Object.entries(tags).map(([Key, Value]) => ({ Key, Value })),
     },
   });
 }

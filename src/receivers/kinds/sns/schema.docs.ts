@@ -10,6 +10,11 @@ const sigv4Docs: SectionDocs = {
     profile: 'Profile in the AWS configuration files.',
     role_arn: 'Role to assume.',
     external_id: 'External ID for assuming the role. Requires `role_arn`.',
+    session_name: {
+      text: 'Name of the role session, as shown in CloudTrail. Requires `role_arn`.',
+      defaultText: '`tocsin-` and a timestamp',
+    },
+    tags: 'Tags of the role session. Requires `role_arn` and the `sts:TagSession` permission.',
     use_fips_sts_endpoint: 'Has no effect. Accepted for compatibility with Alertmanager.',
     service_name: 'Has no effect. Accepted for compatibility with Alertmanager.',
   },

@@ -36,7 +36,34 @@ export interface SigV4Config {
   readonly profile: string;
   readonly roleArn: string | undefined;
   readonly externalId: string | undefined;
+  readonly sessionName: string | undefined;
+  readonly tags: Readonly<Record<string, string>> | undefined;
 }
+
+/** Source: the reference of `AssumeRole` in AWS STS. Alertmanager counts the lengths of tags in bytes. */
+const SESSION_NAME = /^[\w+=,.@-]{2,64}$/;
+const MAX_TAG_KEY_BYTES = 128;
+const MAX_TAG_VALUE_BYTES = 256;
+
+const sessionName = () =>
+  transform(nonEmptyText(), (name, report) => {
+    if (name !== undefined && !SESSION_NAME.test(name))
+      report(`session_name must match ${SESSION_NAME.source} (2-64 alphanumeric and +=,.@- characters)`);
+    return name;
+  });
+
+const sessionTags = () =>
+  transform(map(text()), (tags, report) => {
+    for (const [key, value = ''] of Object.entries(tags ?? {})) {
+      const quoted = JSON.stringify(key);
+      if (key === '') report('tag key must not be empty');
+      if (Buffer.byteLength(key) > MAX_TAG_KEY_BYTES)
+        report(`tag key ${quoted} exceeds maximum length of ${MAX_TAG_KEY_BYTES}`);
+      if (Buffer.byteLength(value) > MAX_TAG_VALUE_BYTES)
+        report(`tag value for key ${quoted} exceeds maximum length of ${MAX_TAG_VALUE_BYTES}`);
+    }
+    return sortedKeys(tags);
+  });
 
 const sigv4 = () =>
   transform(
@@ -47,6 +74,8 @@ const sigv4 = () =>
       profile: text(),
       role_arn: nonEmptyText(),
       external_id: nonEmptyText(),
+      session_name: sessionName(),
+      tags: sessionTags(),
       use_fips_sts_endpoint: bool(),
       service_name: text(),
     }),
@@ -56,8 +85,9 @@ const sigv4 = () =>
           'must provide a AWS SigV4 Access key and Secret Key if credentials are specified in the SigV4 config',
         );
       }
-      if (given?.external_id !== undefined && given.role_arn === undefined) {
-        report('external_id can only be used with role_arn');
+      for (const key of ['external_id', 'session_name', 'tags'] as const) {
+        if (given?.[key] !== undefined && given.role_arn === undefined)
+          report(`${key} can only be used with role_arn`);
       }
       return given;
     },
@@ -102,6 +132,8 @@ export const snsSchema = kindSchema({
       profile: settings.sigv4?.profile ?? '',
       roleArn: settings.sigv4?.role_arn,
       externalId: settings.sigv4?.external_id,
+      sessionName: settings.sigv4?.session_name,
+      tags: settings.sigv4?.tags,
     },
     topicArn: settings.topic_arn,
     phoneNumber: settings.phone_number,
