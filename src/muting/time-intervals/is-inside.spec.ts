@@ -109,6 +109,9 @@ describe('an interval', () => {
       '2028-02-29T00:00:00Z',
       true,
     ],
+    ['of wrapping months holds the first', { months: ['11:2'] }, '2026-11-01T00:00:00Z', true],
+    ['of wrapping months holds the last', { months: ['11:2'] }, '2027-02-28T23:59:00Z', true],
+    ['of wrapping months holds no other', { months: ['11:2'] }, '2027-03-01T00:00:00Z', false],
     ['of months beyond December holds none', { months: ['13:20'] }, '2026-12-01T00:00:00Z', false],
     ['needs all of its fields', { years: ['2026'], months: ['1'] }, '2026-02-01T00:00:00Z', false],
   ])('%s', (_title, written, moment, inside) => {

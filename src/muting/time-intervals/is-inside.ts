@@ -20,8 +20,8 @@ export function isInside(interval: TimeInterval, nowMs: number, clock: WallClock
         end: fromMonthStart(end, wall.daysInMonth),
       });
     }) &&
-    someOf(months, (range) => isWithin(wall.month, range)) &&
-    someOf(weekdays, (range) => isWeekdayWithin(wall.weekday, range)) &&
+    someOf(months, (range) => isWithinCycle(wall.month, range)) &&
+    someOf(weekdays, (range) => isWithinCycle(wall.weekday, range)) &&
     someOf(years, (range) => isWithin(wall.year, range))
   );
 }
@@ -50,9 +50,9 @@ function isWithin(value: number, { begin, end }: InclusiveRange): boolean {
   return value >= begin && value <= end;
 }
 
-function isWeekdayWithin(day: number, range: InclusiveRange): boolean {
+function isWithinCycle(value: number, range: InclusiveRange): boolean {
   const wrapsAround = range.begin > range.end;
-  return wrapsAround ? day >= range.begin || day <= range.end : isWithin(day, range);
+  return wrapsAround ? value >= range.begin || value <= range.end : isWithin(value, range);
 }
 
 /** -1 is the last day. No clamping is needed: days outside the month never match. */

@@ -20,6 +20,7 @@ describe('a range', () => {
     ['days_of_month', '+1', 1, 1],
     ['months', 'january', 1, 1],
     ['months', 'march:5', 3, 5],
+    ['months', 'november:february', 11, 2],
     ['months', '13', 13, 13],
     ['years', '2024:2026', 2024, 2026],
     ['years', '-1', -1, -1],
@@ -39,7 +40,6 @@ describe('a range', () => {
     ['days_of_month', '-1:-3', 'end day -3 is always before start day -1'],
     ['days_of_month', 'x', 'strconv.Atoi: parsing "x": invalid syntax'],
     ['months', 'jan', 'jan is not a valid month'],
-    ['months', 'march:january', 'end month january is before start month march'],
     ['years', '2024:2020', 'end year 2020 is before start year 2024'],
   ])('of %s cannot be %s', (field, text, message) => {
     expect(() => PARSERS[field](text)).toThrow(message);

@@ -23,7 +23,7 @@ export const WEEKDAYS = [
 ] as const;
 
 /** January is 1. */
-export const MONTHS = [
+const MONTHS = [
   '',
   'january',
   'february',
@@ -79,19 +79,17 @@ export function parseDaysOfMonth(text: string): InclusiveRange {
   return range;
 }
 
-/** Parses `january`, `1` or `january:march`. Numbers may be outside 1 to 12. Throws `bad_range`. */
+/**
+ * Parses `january`, `1`, `january:march`, or `november:february`, which wraps around. Numbers may be outside 1 to 12.
+ * Throws `bad_range`.
+ */
 export function parseMonths(text: string): InclusiveRange {
-  const range = parseRange(text, (member) => {
+  return parseRange(text, (member) => {
     const month = MONTHS.findIndex((name) => name === member);
     if (month > 0) return month;
     if (!isInteger(member)) throw bad(`${member} is not a valid month`);
     return Number(member);
   });
-  if (range.begin > range.end) {
-    const [begin = '', end = ''] = [MONTHS[range.begin], MONTHS[range.end]];
-    throw bad(`end month ${end} is before start month ${begin}`);
-  }
-  return range;
 }
 
 /** Parses `2024` or `2024:2026`. Throws `bad_range`. */
