@@ -80,7 +80,13 @@ describe('--web.cors.origin', () => {
     expect(preflight(policyOf({ webCorsOrigins: [pattern] }), origin, 'POST')).toBe(expected);
   });
 
-  it('does not allow DELETE', () => {
-    expect(preflight(policyOf({ webCorsOrigins: ['.*'] }), KARMA, 'DELETE')).toBe('denied');
+  it.each([
+    ['DELETE', undefined, KARMA],
+    ['GET', 'Authorization, traceparent', KARMA],
+    ['PUT', undefined, 'denied'],
+    ['POST', 'content-type, X-Forwarded-Host', 'denied'],
+    ['GET', 'x-forwarded-user', 'denied'],
+  ])('answers a preflight of %s with headers %s: %s', (method, headers, expected) => {
+    expect(preflight(policyOf({ webCorsOrigins: ['.*'] }), KARMA, method, headers)).toBe(expected);
   });
 });

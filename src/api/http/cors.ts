@@ -3,10 +3,11 @@ import type { Flags } from '../../base/flags/flags.ts';
 import { compileAnchored } from '../../labels/regexp/regexp.ts';
 import { V2_PREFIX } from './routes.ts';
 
-/** The defaults of Alertmanager's CORS library. */
+/** What a wildcard allows: the defaults of Alertmanager's CORS library, in addition to the CORS-safelisted headers. */
 const METHODS = new Set(['GET', 'POST', 'HEAD', 'OPTIONS']);
-/** Request headers allowed in addition to the CORS-safelisted ones. Never add `X-Forwarded-Host`: the CSRF check trusts it. */
 const HEADERS = new Set(['accept', 'content-type', 'x-requested-with']);
+/** No page may set a proxy's headers: the CSRF check trusts `X-Forwarded-Host`, and access control `X-Forwarded-User`. */
+const PROXY_HEADER_PREFIX = 'x-forwarded-';
 const VARY_PREFLIGHT = 'Origin, Access-Control-Request-Method, Access-Control-Request-Headers';
 
 type ResponseHeaders = Readonly<Record<string, string>>;
@@ -32,8 +33,8 @@ export function compileOriginPattern(pattern: string): (origin: string) => boole
 }
 
 /**
- * Decides what other origins may do with API v2. Only an origin that `--web.allow-origin` names may use credentials and
- * DELETE, because a wildcard or a pattern could hand a user's login to any website.
+ * Decides what other origins may do with API v2. Only an origin that `--web.allow-origin` names may use credentials,
+ * because a wildcard or a pattern could hand a user's login to any website.
  */
 export class CorsPolicy {
   readonly #listed: readonly string[];
@@ -60,11 +61,13 @@ export class CorsPolicy {
   /** The CORS headers of a response; none if the origin or the method is not allowed. */
   responseHeaders({ method = '', headers: { origin } }: CorsRequest): ResponseHeaders {
     if (origin === undefined || origin === '') return {};
-    if (this.#isListed(origin) && (METHODS.has(method) || method === 'DELETE'))
-      return { 'access-control-allow-origin': origin, 'access-control-allow-credentials': 'true' };
-    if (!METHODS.has(method)) return {};
-    if (this.#allowsAnyOrigin()) return { 'access-control-allow-origin': '*' };
-    return this.isConfigured(origin) ? { 'access-control-allow-origin': origin } : {};
+    if (METHODS.has(method) && !this.#isListed(origin) && this.#allowsAnyOrigin())
+      return { 'access-control-allow-origin': '*' };
+    if (!this.isConfigured(origin) || !(METHODS.has(method) || method === 'DELETE')) return {};
+    return {
+      'access-control-allow-origin': origin,
+      ...(this.#isListed(origin) && { 'access-control-allow-credentials': 'true' }),
+    };
   }
 
   /** The headers of a preflight response. A denied request gets only `Vary`. */
@@ -72,13 +75,12 @@ export class CorsPolicy {
     const method = headers['access-control-request-method']?.toUpperCase() ?? '';
     const requested = headers['access-control-request-headers'];
     const allowed = this.responseHeaders({ method, headers });
-    const allowsAuthorization = this.#isListed(headers.origin ?? '') || this.#hasAccessControl();
+    const isConfigured = this.isConfigured(headers.origin);
     const areHeadersAllowed = (requested ?? '')
       .split(',')
       .map((name) => name.trim().toLowerCase())
-      .every(
-        (name) =>
-          name === '' || HEADERS.has(name) || (name === 'authorization' && allowsAuthorization),
+      .every((name) =>
+        isConfigured ? !name.startsWith(PROXY_HEADER_PREFIX) : this.#isWildcardHeader(name),
       );
     if (Object.keys(allowed).length === 0 || !areHeadersAllowed) return { vary: VARY_PREFLIGHT };
     return {
@@ -87,6 +89,10 @@ export class CorsPolicy {
       'access-control-allow-methods': method,
       ...(requested === undefined ? {} : { 'access-control-allow-headers': requested }),
     };
+  }
+
+  #isWildcardHeader(name: string): boolean {
+    return name === '' || HEADERS.has(name) || (name === 'authorization' && this.#hasAccessControl());
   }
 
   #isListed(origin: string): boolean {
