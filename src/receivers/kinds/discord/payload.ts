@@ -17,7 +17,16 @@ const LIMITS = { title: 256, message: 4096, content: 2000 };
 const MAX_MESSAGE_BYTES = 9000;
 const MESSAGE_FITS: Fits = (text) =>
   withinBytes(MAX_MESSAGE_BYTES)(text) && withinCharacters(LIMITS.message)(text);
-const COLORS = { firing: 0x992d22, resolved: 0x2ecc71, expired: 0xe67e22 };
+const STATUS_COLORS = { firing: 0x992d22, resolved: 0x2ecc71, expired: 0xe67e22 };
+const NAMED_COLORS: ReadonlyMap<string, number> = new Map([
+  ['red', STATUS_COLORS.firing],
+  ['green', STATUS_COLORS.resolved],
+  ['orange', STATUS_COLORS.expired],
+  ['grey', 0x95a5a6],
+  ['yellow', 0xf1c40f],
+  ['blue', 0x3498db],
+  ['purple', 0x9b59b6],
+]);
 const MARKUP = { ...MARKDOWN, mentions: /<@[!&]?\d+>|@everyone|@here/g };
 
 export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, texts) => {
@@ -35,7 +44,7 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
       {
         title,
         description,
-        color: COLORS[texts.isExpiry === true ? 'expired' : statusOf(notification)],
+        color: parseColor(texts.attribute(config.color)) ?? STATUS_COLORS[texts.isExpiry === true ? 'expired' : statusOf(notification)],
       },
     ],
     username: unlessEssential(texts, unlessEmpty(config.username)),
@@ -43,3 +52,8 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
   };
   return `${goJson(message)}\n`;
 };
+
+function parseColor(text: string): number | undefined {
+  const color = text.trim().toLowerCase();
+  return /^#[\da-f]{6}$/.test(color) ? Number.parseInt(color.slice(1), 16) : NAMED_COLORS.get(color);
+}

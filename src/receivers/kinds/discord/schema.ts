@@ -10,10 +10,14 @@ export interface DiscordConfig extends WebhookAddress {
   readonly content: string;
   readonly title: string;
   readonly message: string;
+  readonly color: string;
   /** `username` and `avatarUrl` are not templates. */
   readonly username: string;
   readonly avatarUrl: string;
 }
+
+/** Not among the `defaults`, which the API prints: amtool 0.35 rejects a configuration that has `color`. */
+export const DEFAULT_COLOR = '{{ template "discord.default.color" . }}';
 
 export const discordSchema = kindSchema({
   sendResolved: true,
@@ -23,6 +27,7 @@ export const discordSchema = kindSchema({
     content: text(),
     title: text(),
     message: text(),
+    color: text(),
     username: text(),
     avatar_url: text(),
   }),
@@ -38,6 +43,7 @@ export const discordSchema = kindSchema({
     content: settings.content ?? '',
     title: settings.title,
     message: settings.message,
+    color: settings.color ?? DEFAULT_COLOR,
     username: settings.username ?? '',
     avatarUrl: settings.avatar_url ?? '',
   }),

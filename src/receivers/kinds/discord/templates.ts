@@ -4,4 +4,5 @@ export const templates = defineTemplates({
   'discord.default.content': '',
   'discord.default.title': SUBJECT,
   'discord.default.message': `\n${SPACED}${ACK}`,
+  'discord.default.color': '{{ if eq .Status "firing" }}red{{ else }}green{{ end }}',
 });
