@@ -28,6 +28,7 @@ export function sampleNotifications(
     statuses: readonly NotifiedAlert['status'][],
   ): TemplateInput => ({
     receiver,
+    groupKey: '{}:{alertname="InstanceDown", cluster="sample"}',
     groupLabels: Pairs.of(GROUP),
     routeLabels,
     reason,

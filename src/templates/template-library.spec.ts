@@ -56,6 +56,7 @@ describe('the data of a notification', () => {
       '[alertname cluster job namespace service team]',
     ],
     ['has no common value that differs', '{{ .CommonLabels.severity }}', ''],
+    ['has the group key', '{{ .GroupKey }}', '{}:{alertname="InstanceDown", cluster="sample"}'],
     ['says why', '{{ .NotificationReason }}', 'new alerts added'],
     [
       'links back',

@@ -36,6 +36,7 @@ export function defaultRenderData(nowMs: number, location: Location): PlainData 
         annotations: { aaa: 'bbb', ccc: 'ddd' },
       }),
     ],
+    groupKey: '',
     notificationReason: '',
     groupLabels: mapOf({ grouplabelkey1: 'grouplabelvalue1', grouplabelkey2: 'grouplabelvalue2' }),
     commonLabels: mapOf(labels),

@@ -21,6 +21,7 @@ export function readJsonData(text: string, local: Location): PlainData {
     receiver: fields.text('receiver'),
     status: fields.text('status'),
     alerts: fields.list('alerts')?.map((item) => readAlert(item, local)),
+    groupKey: fields.text('groupKey'),
     notificationReason: fields.text('notification_reason'),
     groupLabels: fields.labels('groupLabels'),
     commonLabels: fields.labels('commonLabels'),

@@ -13,6 +13,7 @@ export const DATA_DOCS: Readonly<Record<string, TypeDocs>> = {
         'Name of the receiver. As in Alertmanager, regular expression metacharacters are escaped.',
       Status: '`firing` if any alert is firing, otherwise `resolved`.',
       Alerts: 'The alerts in the notification.',
+      GroupKey: "Identifies the group, like a webhook's `groupKey`. Not in Alertmanager 0.35.",
       NotificationReason:
         'Why the notification is sent, such as `first notification`, `new alerts added` or `repeat interval elapsed`.',
       GroupLabels: 'The `group_by` labels, with their values for this group.',
