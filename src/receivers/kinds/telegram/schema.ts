@@ -45,7 +45,9 @@ export const telegramSchema = kindSchema({
   defaults: {
     message: '{{ template "telegram.default.message" . }}',
     parse_mode: 'HTML',
+    timeout: 0,
   },
+  alwaysPrinted: ['timeout'],
   check: checkTelegram,
   inherit: (settings, { defaults }) => {
     const inherits = !hasAny(settings, 'bot_token', 'bot_token_file');
@@ -74,7 +76,7 @@ export const telegramSchema = kindSchema({
       message: settings.message,
       disableNotifications: settings.disable_notifications ?? false,
       parseMode: settings.parse_mode,
-      timeoutMs: Math.max(settings.timeout ?? 0, 0),
+      timeoutMs: Math.max(settings.timeout, 0),
     };
   },
 });
