@@ -29,5 +29,5 @@ export function isOverdue(result: SendResult): boolean {
 
 /** Whether the failure is known to have another cause than this replica's network, such as the service's response. */
 export function isRejected({ retry, reason }: SendFailure): boolean {
-  return !retry || !['other', 'contextCanceled', 'contextDeadlineExceeded'].includes(reason);
+  return !retry || ['clientError', 'serverError', 'authError', 'rateLimited'].includes(reason);
 }

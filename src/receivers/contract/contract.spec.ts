@@ -175,13 +175,15 @@ describe.each(cases)('the receiver %s over %s', (kind, protocol, sample) => {
     expect(JSON.stringify(await notify(server.origin)).length).toBeLessThan(5000);
   });
 
+  const unreachableReason = kind === 'pagerduty' ? 'requestError' : 'other';
+
   it.each<[string, (socket: Socket) => void]>([
     ['closes the connection', (socket) => socket.end()],
     ['resets the connection', (socket) => socket.resetAndDestroy()],
     ['answers nonsense', (socket) => socket.end('nonsense\r\n\r\n')],
   ])('is retryable after a server that %s', async (_name, act) => {
     const result = await notify(await broken(act));
-    expect(result).toMatchObject({ kind: 'failed', retry: true, reason: 'other' });
+    expect(result).toMatchObject({ kind: 'failed', retry: true, reason: unreachableReason });
     expectNoSecret(JSON.stringify(result));
   });
 
@@ -206,7 +208,7 @@ describe.each(cases)('the receiver %s over %s', (kind, protocol, sample) => {
     const server = await startServer();
     await server.close();
     const result = await notify(server.origin);
-    expect(result).toMatchObject({ kind: 'failed', retry: true, reason: 'other' });
+    expect(result).toMatchObject({ kind: 'failed', retry: true, reason: unreachableReason });
     expect(JSON.stringify(result)).toContain('ECONNREFUSED');
     expectNoSecret(JSON.stringify(result));
   });

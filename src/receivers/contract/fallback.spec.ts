@@ -83,7 +83,7 @@ describe.each(kinds as SendingKind[])('the template fallback of %s', (kind) => {
     const notifier = SAMPLES.get(kind)?.build(ORIGIN, deps);
     const result = await notifier?.notify(aNotification(), new AbortController().signal);
     const message = 'template: x:1:2: it failed';
-    expect(result).toEqual({ kind: 'failed', retry: false, reason: 'other', message });
+    expect(result).toEqual({ kind: 'failed', retry: false, reason: 'templateError', message });
     expect(sender.requests).toEqual([]);
   });
 });

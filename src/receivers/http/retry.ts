@@ -1,4 +1,4 @@
-import { summarizeError } from '../../base/errors.ts';
+import { CodedError, summarizeError } from '../../base/errors.ts';
 import type { FailureReason, SendFailure, SendResult } from '../../notify/notifier.ts';
 import { ABORTED, HttpError, OVERDUE } from '../../http-client/http-sender.ts';
 
@@ -65,8 +65,8 @@ function reasonOfStatus(status: number): FailureReason {
 }
 
 /** The result of an attempt that got no response. Retryable unless the caller cancelled it. */
-export function resultOfError(error: unknown, signal: AbortSignal): SendResult {
-  const reason = signal.aborted ? reasonOfAbort(signal) : 'other';
+export function resultOfError(error: unknown, signal: AbortSignal, unreachableReason: FailureReason = 'other'): SendResult {
+  const reason = signal.aborted ? reasonOfAbort(signal) : unreachableReason;
   const isOverdue = error instanceof HttpError && error.code === OVERDUE;
   const failed = { kind: 'failed', retry: true, reason, ...summarizeError(error) } as const;
   if (isOverdue) return { ...failed, isOverdue };
@@ -84,6 +84,12 @@ function reasonOfAbort(signal: AbortSignal): FailureReason {
 }
 
 /** A failure that a retry cannot fix. `problem` is a message or a caught error. */
-export function finalFailure(problem: unknown): SendResult {
-  return { kind: 'failed', retry: false, reason: 'other', ...summarizeError(problem) };
+export function finalFailure(problem: unknown, reason = reasonOfProblem(problem)): SendResult {
+  return { kind: 'failed', retry: false, reason, ...summarizeError(problem) };
+}
+
+function reasonOfProblem(problem: unknown): FailureReason {
+  const code = problem instanceof CodedError ? problem.code : undefined;
+  if (code === 'template') return 'templateError';
+  return code === 'unreadable' ? 'fileReadError' : 'other';
 }

@@ -27,7 +27,7 @@ export function createPagerdutySend(config: PagerdutyConfig, deps: ReceiverDeps)
     const build: BuildRequest<PagerdutyEvent> = (texts, correct) =>
       pagerdutyEvent({ config, notification, texts, key: given, readYaml, correct });
     return corrector.send(notification, build, async ({ key, body }) => {
-      if (key === '') return finalFailure(`${name} key cannot be empty`);
+      if (key === '') return finalFailure(`${name} key cannot be empty`, 'configError');
       return withIntegrationTimeout(clock, own, signal, (limited) =>
         attempt(sender, {
           url: config.url,
@@ -36,6 +36,7 @@ export function createPagerdutySend(config: PagerdutyConfig, deps: ReceiverDeps)
           notificationSignal: signal,
           retryCodes: RETRY_CODES[config.version],
           describe,
+          unreachableReason: 'requestError',
           secrets: [key],
           defaultPauseMs: DEFAULT_PAUSE_MS,
         }),

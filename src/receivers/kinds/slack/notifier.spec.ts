@@ -354,7 +354,7 @@ describe('the Slack URL', () => {
     expect(await notifier.notify(aNotification(), signal)).toEqual({
       kind: 'failed',
       retry: false,
-      reason: 'other',
+      reason: 'fileReadError',
       message: 'read api_url_file: ENOENT',
     });
   });

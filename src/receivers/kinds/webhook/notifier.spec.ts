@@ -203,7 +203,7 @@ describe('a webhook', () => {
     ],
   ])('fails permanently if a template in %s fails', async (_name, config, message) => {
     const notifier = building(config, {}, failingTemplating);
-    const failed = { kind: 'failed', retry: false, reason: 'other', message };
+    const failed = { kind: 'failed', retry: false, reason: 'templateError', message };
     expect(await notifier.notify(aNotification(), signal)).toEqual(failed);
   });
 
