@@ -10,7 +10,7 @@ alertmanager:
       # Clears a pinned digest of Alertmanager's image, which would override the tag.
       sha: ''
     # The operator chooses flags by this Alertmanager version. Without it, the chart uses the tag, which the operator rejects.
-    version: v0.34.0
+    version: v0.35.1
     replicas: 3
     # For the migration and for a rollback: new pods send nothing until Prometheus has resent its alerts. Afterwards, set it to 30.
     minReadySeconds: 135

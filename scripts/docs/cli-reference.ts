@@ -70,7 +70,7 @@ Without a command, \`tocsin\` runs the server. In a checkout, run \`npm run buil
 
 ## Server flags
 
-Names and defaults match Alertmanager 0.34.
+Names and defaults match Alertmanager 0.35.
 
 - Enable a boolean with \`--flag\` and disable it with \`--no-flag\`. Those marked "Tocsin only" also accept \`=true\`, \`=false\` and an
   empty value, which means \`true\`.

@@ -2,7 +2,7 @@
  * The Alertmanager release that Tocsin is compatible with. Clients check it: karma rejects versions
  * before 0.22, and amtool warns when it differs from its own.
  */
-export const ALERTMANAGER_VERSION = '0.34.0';
+export const ALERTMANAGER_VERSION = '0.35.1';
 
 /** Version and source of this build. Unknown fields are empty. */
 export interface BuildInfo {

@@ -19,7 +19,7 @@ describe('configuration metrics', () => {
     const registry = new Registry();
     registerBuildInfo(registry, BUILD, RUNTIME);
     expect(await samplesOf(registry)).toEqual([
-      'alertmanager_build_info{branch="main",goarch="amd64",goos="linux",goversion="node26.1.0",revision="abc",tags="",version="0.34.0"} 1',
+      'alertmanager_build_info{branch="main",goarch="amd64",goos="linux",goversion="node26.1.0",revision="abc",tags="",version="0.35.1"} 1',
       'tocsin_build_info{branch="main",revision="abc",version="1.2.3"} 1',
     ]);
   });

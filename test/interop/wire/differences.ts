@@ -10,7 +10,7 @@ export const DIFFERENCES = {
     'Line breaks become spaces, and lines over 998 bytes are folded. A configured `Date` replaces the default. Invalid names, `Content-Type`, `Content-Transfer-Encoding` and `MIME-Version` are ignored.',
   'Email body':
     'The default HTML has [another design](../reference/compatibility.md#templates). A part that renders empty is omitted, so that it cannot hide the other; one part always remains.',
-  '`User-Agent`': '`Alertmanager/0.34.0 (Tocsin/VERSION)`, also for proxies.',
+  '`User-Agent`': '`Alertmanager/0.35.1 (Tocsin/VERSION)`, also for proxies.',
   '`Idempotency-Key`': 'Added to webhook requests.',
   'Omitted HTTP headers':
     '`Referer` after a redirect, because a URL can be secret. `Accept-Encoding` in OAuth 2.0 token requests.',

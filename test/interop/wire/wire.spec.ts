@@ -31,7 +31,7 @@ const COMMON: Partial<Record<Subject, (theirs: Transcript) => Expected | false>>
     const name = spelling(theirs, 'User-Agent');
     return (
       name in theirs && {
-        [name]: expect.stringMatching(/^Alertmanager\/0\.34\.0 \(Tocsin\/\S+\)$/),
+        [name]: expect.stringMatching(/^Alertmanager\/0\.35\.1 \(Tocsin\/\S+\)$/),
       }
     );
   },
