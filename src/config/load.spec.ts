@@ -409,10 +409,9 @@ describe('the names of event recorder outputs', () => {
     expect(marshalled(outputs).match(/- name: a$/gm)).toHaveLength(2);
   });
 
-  it.each([
-    ['stdout_outputs: [name: a, name: a]', 'stdout_outputs[1].name: output name "a" is not unique'],
-    ['stdout_outputs: [name: a b]', 'invalid output name'],
-  ])('are rejected in %s', (outputs, message) => {
-    expect(() => marshalled(outputs)).toThrow(message);
+  it('are rejected if they repeat', () => {
+    expect(() => marshalled('stdout_outputs: [name: a, name: a]')).toThrow(
+      'stdout_outputs[1].name: output name "a" is not unique',
+    );
   });
 });

@@ -37,10 +37,10 @@ beforeAll(async () => {
       '  - name: default',
       `    webhook_configs: [{url: '${sink.url('/alerts')}'}]`,
       'event_recorder:',
-      `  file_outputs: [{path: '${fileOf('events')}'}]`,
+      `  file_outputs: [{name: audit log, path: '${fileOf('events')}'}]`,
       '  webhook_outputs:',
-      `    - {url: '${sink.url('/events?key=secret')}', batch: true, batch_flush_interval: 200ms}`,
-      `    - {url: 'http://127.0.0.1:${await freePort()}/nobody'}`,
+      `    - {name: sink, url: '${sink.url('/events?key=secret')}', batch: true, batch_flush_interval: 200ms}`,
+      `    - {name: down, url: 'http://127.0.0.1:${await freePort()}/nobody'}`,
       '',
     ].join('\n'),
     flags: ['--enable-feature=event-recorder'],
@@ -93,9 +93,9 @@ testSince034('the life of an alert is in the file and comes to the webhook', asy
 
   const { text: metrics } = await httpRequest(`${server.url}/metrics`);
   expect(metrics).toContain(
-    `alertmanager_events_recorded_total{event_type="notification",output="file:${fileOf('events')}",result="success"} 2`,
+    'alertmanager_events_recorded_total{event_type="notification",output="file:audit log",result="success"} 2',
   );
-  expect(metrics).toContain(`output="webhook:${sink.url('/events')}"`);
+  expect(metrics).toContain('output="webhook:sink"');
 });
 
 testSince034('a file that is moved away is begun anew', async () => {

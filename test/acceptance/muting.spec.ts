@@ -177,8 +177,8 @@ describe('an inhibited alert', () => {
     bothSides(3600),
   );
 
-  // Alertmanager 0.34 checks only the source that ends last, which here is the alert itself.
-  itTocsin('that matches both sides is inhibited by a source that ends earlier', () =>
+  // Before 0.34.1, Alertmanager checks only the source that ends last, which here is the alert itself.
+  itSince034('that matches both sides is inhibited by a source that ends earlier', () =>
     bothSides(60),
   );
 });
