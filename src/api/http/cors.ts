@@ -92,7 +92,9 @@ export class CorsPolicy {
   }
 
   #isWildcardHeader(name: string): boolean {
-    return name === '' || HEADERS.has(name) || (name === 'authorization' && this.#hasAccessControl());
+    return (
+      name === '' || HEADERS.has(name) || (name === 'authorization' && this.#hasAccessControl())
+    );
   }
 
   #isListed(origin: string): boolean {

@@ -118,7 +118,10 @@ function references(alerts: readonly FlushedAlert[]): string | undefined {
 }
 
 function groupedAlert(alert: Alert, resolved: boolean): string {
-  return message({ fingerprint: fingerprintJson(alert.labels), details: alertJson(alert, resolved) });
+  return message({
+    fingerprint: fingerprintJson(alert.labels),
+    details: alertJson(alert, resolved),
+  });
 }
 
 function alertJson(alert: Alert, resolved: boolean): string {

@@ -5,7 +5,8 @@ import { KAFKA_DEFAULTS } from './open-outputs.ts';
 import { eventRecorderSchema } from './schema.ts';
 import { WEBHOOK_DEFAULTS } from './webhook-output.ts';
 
-const NAME = 'Identifies the output in metrics and logs, instead of its destination. Alertmanager requires it.';
+const NAME =
+  'Identifies the output in metrics and logs, instead of its destination. Alertmanager requires it.';
 
 const webhookDocs: SectionDocs = {
   keys: {

@@ -65,7 +65,11 @@ function reasonOfStatus(status: number): FailureReason {
 }
 
 /** The result of an attempt that got no response. Retryable unless the caller cancelled it. */
-export function resultOfError(error: unknown, signal: AbortSignal, unreachableReason: FailureReason = 'other'): SendResult {
+export function resultOfError(
+  error: unknown,
+  signal: AbortSignal,
+  unreachableReason: FailureReason = 'other',
+): SendResult {
   const reason = signal.aborted ? reasonOfAbort(signal) : unreachableReason;
   const isOverdue = error instanceof HttpError && error.code === OVERDUE;
   const failed = { kind: 'failed', retry: true, reason, ...summarizeError(error) } as const;

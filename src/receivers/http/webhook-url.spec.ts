@@ -52,14 +52,24 @@ describe.each(Object.entries(builders))('the webhook of %s', (_kind, build) => {
   it('fails permanently if its file is unreadable', async () => {
     const readText = (): Promise<string> => Promise.reject(new Error('ENOENT'));
     expect(await notify(receiverDeps({ readText }))).toEqual([
-      { kind: 'failed', retry: false, reason: 'fileReadError', message: 'read webhook_url_file: ENOENT' },
+      {
+        kind: 'failed',
+        retry: false,
+        reason: 'fileReadError',
+        message: 'read webhook_url_file: ENOENT',
+      },
     ]);
   });
 
   it('is not called after a template error, which is permanent', async () => {
     const readText = (): Promise<string> => Promise.resolve('http://127.0.0.1:9');
     expect(await notify(receiverDeps({ readText }, failingTemplating))).toEqual([
-      { kind: 'failed', retry: false, reason: 'templateError', message: 'template: x:1:2: it failed' },
+      {
+        kind: 'failed',
+        retry: false,
+        reason: 'templateError',
+        message: 'template: x:1:2: it failed',
+      },
     ]);
   });
 });

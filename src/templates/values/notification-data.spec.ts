@@ -11,6 +11,7 @@ it('builds no timestamps until a template reads them', () => {
   const buildTime = jest.spyOn(times, 'of');
   const data = new DataBuilder(times, '').ofNotification({
     receiver: 'team',
+    groupKey: '{}:{}',
     groupLabels: Pairs.empty,
     routeLabels: Pairs.empty,
     reason: '',

@@ -44,7 +44,9 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
       {
         title,
         description,
-        color: parseColor(texts.attribute(config.color)) ?? STATUS_COLORS[texts.isExpiry === true ? 'expired' : statusOf(notification)],
+        color:
+          parseColor(texts.attribute(config.color)) ??
+          STATUS_COLORS[texts.isExpiry === true ? 'expired' : statusOf(notification)],
       },
     ],
     username: unlessEssential(texts, unlessEmpty(config.username)),
@@ -55,5 +57,7 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
 
 function parseColor(text: string): number | undefined {
   const color = text.trim().toLowerCase();
-  return /^#[\da-f]{6}$/.test(color) ? Number.parseInt(color.slice(1), 16) : NAMED_COLORS.get(color);
+  return /^#[\da-f]{6}$/.test(color)
+    ? Number.parseInt(color.slice(1), 16)
+    : NAMED_COLORS.get(color);
 }

@@ -139,7 +139,13 @@ export const slackSchema = kindSchema({
     timeout: 0,
   },
   check: checkSlack,
-  alwaysPrinted: ['short_fields', 'link_names', 'update_message', 'post_updates_to_thread', 'timeout'],
+  alwaysPrinted: [
+    'short_fields',
+    'link_names',
+    'update_message',
+    'post_updates_to_thread',
+    'timeout',
+  ],
   inherit: (settings, inherited) => {
     const { http, apiUrl, apiUrlFile } = addressOf(settings, inherited, () => undefined);
     const { token, tokenFile } = tokenOf(settings, inherited);

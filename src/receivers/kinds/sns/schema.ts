@@ -48,7 +48,9 @@ const MAX_TAG_VALUE_BYTES = 256;
 const sessionName = () =>
   transform(nonEmptyText(), (name, report) => {
     if (name !== undefined && !SESSION_NAME.test(name))
-      report(`session_name must match ${SESSION_NAME.source} (2-64 alphanumeric and +=,.@- characters)`);
+      report(
+        `session_name must match ${SESSION_NAME.source} (2-64 alphanumeric and +=,.@- characters)`,
+      );
     return name;
   });
 
