@@ -444,7 +444,7 @@ describe('a Slack notification', () => {
     expect(await notifier.notify(aNotification(), signal)).toEqual({
       kind: 'failed',
       retry: false,
-      reason: 'other',
+      reason: 'templateError',
       message: 'template: x:1:2: it failed',
     });
   });
