@@ -10,7 +10,7 @@ export interface SilenceExchange {
   readonly body?: string;
   /** The name under which the response's ID is saved. */
   readonly keep?: string;
-  /** An intended difference from 0.34: the reason, and Tocsin's expected response. */
+  /** An intended difference from 0.35: the reason, and Tocsin's expected response. */
   readonly differs?: Difference;
 }
 

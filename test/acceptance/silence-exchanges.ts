@@ -69,7 +69,12 @@ const EMPTY: readonly SilenceExchange[] = [
   send('DELETE', `/api/v2/silence/${UNKNOWN}`, { Accept: 'text/html', ...JSON_TYPE }, 'x'),
   send('DELETE', '/api/v2/silence/x', { 'Content-Type': 'text/plain' }, 'x'),
   send('PUT', SILENCES, { Origin: 'http://x' }),
-  send('HEAD', SILENCES, { Origin: 'http://x' }),
+  differs(
+    send('HEAD', SILENCES, { Origin: 'http://x' }),
+    'an allowed origin may also use HEAD',
+    405,
+    '',
+  ),
   send('OPTIONS', SILENCES, { Origin: 'http://x' }),
   send('OPTIONS', SILENCES, { Origin: 'http://x', 'Access-Control-Request-Method': 'OPTIONS' }),
   send('HEAD', `/api/v2/silence/${UNKNOWN}`),

@@ -18,7 +18,6 @@ const HEADERS = [
   'access-control-allow-origin',
   'access-control-allow-methods',
   'access-control-allow-headers',
-  'access-control-expose-headers',
 ];
 
 /** A timestamp this close to the request time counts as "now". */

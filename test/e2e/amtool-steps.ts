@@ -10,7 +10,7 @@ export interface AmtoolStep {
   readonly into?: string;
   /** A file to use as standard input, which is otherwise empty. */
   readonly from?: string;
-  /** Why the output differs between a 0.25 and a 0.34 server. */
+  /** Why the output differs between a 0.25 and a 0.35 server. */
   readonly since?: string;
 }
 

@@ -12,10 +12,10 @@ import { reportMissingProgram } from '../support/prerequisites.ts';
 jest.setTimeout(180_000);
 
 /**
- * The output of Debian's amtool 0.25 against Alertmanager 0.34.0. To record it again, set `UPDATE_GOLDEN=1` and point
+ * The output of Debian's amtool 0.25 against Alertmanager 0.35.1. To record it again, set `UPDATE_GOLDEN=1` and point
  * `TOCSIN_SUBJECT` at that binary.
  */
-const FILE = join(import.meta.dirname, 'golden/amtool-034.json');
+const FILE = join(import.meta.dirname, 'golden/amtool.json');
 
 type Outcomes = ReadonlyMap<string, AmtoolOutcome>;
 
@@ -69,7 +69,7 @@ if (amtool === undefined || original === undefined) {
       return found;
     }
 
-    it.each(suite.steps)('%s: as with 0.34', (name) => {
+    it.each(suite.steps)('%s: as with 0.35', (name) => {
       expect(ours.get(name)).toEqual(real(name));
     });
 

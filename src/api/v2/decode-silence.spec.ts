@@ -26,7 +26,7 @@ function rejection(body: string): ApiError {
   throw new Error('was accepted');
 }
 
-// test/acceptance/silence-exchanges.ts has the other rejections, recorded from Alertmanager 0.34.
+// test/acceptance/silence-exchanges.ts has the other rejections, recorded from Alertmanager 0.35.
 describe('a posted silence', () => {
   it('is decoded with nanosecond precision', () => {
     expect(

@@ -146,7 +146,7 @@ it('fails permanently if the message template fails', async () => {
   expect(await notify({ origin: 'http://127.0.0.1:9' }, undefined, deps)).toEqual({
     kind: 'failed',
     retry: false,
-    reason: 'other',
+    reason: 'templateError',
     message: 'template: x:1:2: it failed',
   });
 });

@@ -10,6 +10,6 @@ export const docs = integrationDocs(telegramSchema, 'Sends messages through a Te
   message: template('Message text.'),
   parse_mode: "`HTML`, `Markdown`, `MarkdownV2`, or `''` for plain text.",
   timeout:
-    "Timeout of one request, by default 5 minutes. The flush's timeout does not abort a request.",
+    "Timeout of one request; `0` means 5 minutes. The flush's timeout does not abort a request.",
   disable_notifications: 'Deliver the message without a sound.',
 });

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { openToPages, startServer, subjectProgram } from '../support/servers.ts';
+import { startServer, subjectProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { receiver, rootRoute } from './configs.ts';
 import { SILENCE_EXCHANGES } from './silence-exchanges.ts';
@@ -10,10 +10,10 @@ import { type RecordedResponse, replay } from './silence-replay.ts';
 jest.setTimeout(60_000);
 
 /**
- * The responses of Alertmanager 0.34.0. To record them again, set `UPDATE_GOLDEN=1` and point `TOCSIN_SUBJECT` at that
+ * The responses of Alertmanager 0.35.1. To record them again, set `UPDATE_GOLDEN=1` and point `TOCSIN_SUBJECT` at that
  * binary.
  */
-const FILE = join(import.meta.dirname, 'golden/silences-034.json');
+const FILE = join(import.meta.dirname, 'golden/silences.json');
 
 const CONFIG = [
   rootRoute({ group_wait: '1h' }),
@@ -21,13 +21,13 @@ const CONFIG = [
   'inhibit_rules: [{source_matchers: [kind="cause"], target_matchers: [kind="effect"], equal: [site]}]',
 ].join('');
 
-describe('silence requests recorded from Alertmanager 0.34', () => {
+describe('silence requests recorded from Alertmanager 0.35', () => {
   let server: Server | undefined;
   let responses: ReadonlyMap<string, RecordedResponse> = new Map();
 
   beforeAll(async () => {
     const program = subjectProgram();
-    server = await startServer({ program, config: CONFIG, flags: openToPages(program) });
+    server = await startServer({ program, config: CONFIG, flags: ['--web.cors.origin=.*'] });
     responses = await replay(server.url, SILENCE_EXCHANGES);
     if (process.env['UPDATE_GOLDEN'] === '1') {
       writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(responses), null, 2)}\n`);
@@ -59,7 +59,10 @@ describe('silence requests recorded from Alertmanager 0.34', () => {
   });
 });
 
+/** Go words this part of a JSON type error differently from one version to the next. */
+const GO_DESTINATION = /(?<=cannot unmarshal \w+ into ).* of type/;
+
 /** So that a failure shows which part differs. */
 function inPieces(response: RecordedResponse | undefined): unknown {
-  return { ...response, text: response?.text.split(/(?<=\},)/) };
+  return { ...response, text: response?.text.replace(GO_DESTINATION, '').split(/(?<=\},)/) };
 }
