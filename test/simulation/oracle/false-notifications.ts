@@ -44,7 +44,9 @@ function contradiction(
   const { id, firing, muted } = alert;
   if (delivery.resolved.includes(id)) {
     // As in Alertmanager, a mute covers an outage of the sender, unless `mute_action` asks for the resolution.
-    const isCovered = covers(alert.interrupted, recently) && covers(muted.certainly, recently);
+    const last = evidence.posts.findLast((each) => each.id === id && each.sentMs < delivery.atMs);
+    const isUnreported = last?.firing === true && covers(alert.interrupted, recently);
+    const isCovered = isUnreported && covers(muted.certainly, recently);
     if (isCovered && !resolvesWhenMuted(evidence.plan, delivery.integration)) return 'muted';
     // A hold may end soon after the peer has returned.
     const isAlone = evidence.downtimes.some(({ fromMs, toMs }) =>
