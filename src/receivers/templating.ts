@@ -72,8 +72,8 @@ export interface Texts {
   readonly hasFallback?: true;
   /** Set if a compact message or a digest reports expired alerts and no firing ones. It must not be green. */
   readonly isExpiry?: boolean;
-  /** The message must not mention anyone. */
-  readonly isAnnouncement?: true;
+  /** Set in announcements, and in the last request after rejections. */
+  readonly omitsMentions?: true;
   /** Set after the service has rejected the message. The request must omit every part that a page can do without. */
   readonly isEssential?: true;
   /** Generates texts instead of rendering the templates, and a title for a `detail`. Absent without the fallback. */

@@ -2,6 +2,7 @@ import type { SendResult } from '../../notify/notifier.ts';
 import { type Attempt, unrecognizedResponse } from './attempt.ts';
 import type { HttpResponse } from '../../http-client/http-sender.ts';
 import { parsedObject, textAt } from '../../http-client/reply.ts';
+import { failureOfReply, type ReplyErrors } from './reply-errors.ts';
 
 interface ReplyKeys {
   readonly codeKey: string;
@@ -9,20 +10,12 @@ interface ReplyKeys {
 }
 
 /** Describes a service that reports the outcome as a numeric code in the response body. 0 means success. */
-export interface ReplyCodes extends ReplyKeys {
+export interface ReplyCodes extends ReplyKeys, ReplyErrors<number> {
   /** The keys of the service's earlier format, which apply if `codeKey` is missing. */
   readonly fallbackKeys?: ReplyKeys;
-  /** Codes that mean "rate limited", whatever the HTTP status. */
-  readonly limited: readonly number[];
-  /** Codes with several meanings, which mean "rate limited" only if the message says "too many". */
-  readonly ambiguous?: readonly number[];
-  /** Codes of temporary server errors. */
-  readonly busy: readonly number[];
-  /** Codes that a corrected message would get too. Any other permanent error may be about the content. */
-  readonly uncorrectable?: readonly number[];
 }
 
-/** The options of `attempt` that interpret such responses. */
+/** The options of `attempt` that interpret such responses. A rate limit counts whatever the HTTP status. */
 export function codedReplies(
   codes: ReplyCodes,
 ): Required<Pick<Attempt, 'interpret' | 'isRateLimited'>> {
@@ -41,16 +34,5 @@ function interpretReply({ body }: HttpResponse, codes: ReplyCodes): SendResult {
   const code = reply[codeKey];
   if (typeof code !== 'number') return unrecognizedResponse(body, { retry: false });
   if (code === 0) return { kind: 'sent' };
-  const message = textAt(reply, messageKey);
-  const isLimited =
-    codes.limited.includes(code) ||
-    (codes.ambiguous?.includes(code) === true && /too many/i.test(message));
-  const retry = isLimited || codes.busy.includes(code);
-  return {
-    kind: 'failed',
-    retry,
-    ...(!retry && codes.uncorrectable?.includes(code) !== true && { isContentRejected: true }),
-    reason: isLimited ? 'rateLimited' : 'clientError',
-    message: `${codeKey} ${code}: ${message}`,
-  };
+  return failureOfReply(codes, code, `${codeKey} ${code}: ${textAt(reply, messageKey)}`);
 }

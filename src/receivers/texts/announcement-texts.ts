@@ -63,7 +63,7 @@ export function generatedTexts(
   const title: Texts['title'] = (_template, markup = PLAIN_TEXT) => literal(heading, markup);
   return {
     isPlain: true,
-    isAnnouncement: true,
+    omitsMentions: true,
     isGenerated: () => true,
     required: (template) => destination.required(template),
     message: (_template, fits, layout = { markup: PLAIN_TEXT }) => message(layout, fits),

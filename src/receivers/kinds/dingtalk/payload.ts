@@ -17,7 +17,7 @@ export function dingtalkMessage(config: DingtalkConfig, texts: Texts): string {
   const at = {
     atMobiles: mobiles,
     atUserIds: users,
-    isAtAll: config.atAll && texts.isAnnouncement !== true,
+    isAtAll: config.atAll && texts.omitsMentions !== true,
   };
   const all = [...mobiles, ...users].map((name) => `@${name}`).join(' ');
   // The title appears only in the push notification and the chat list.

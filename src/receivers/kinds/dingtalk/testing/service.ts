@@ -13,7 +13,8 @@ import type { ServiceSetup } from '../../../testing/service-setup.ts';
 
 /**
  * A DingTalk custom robot. Source: its documentation: 20,000-byte bodies, 20 messages a minute (then blocked for ten
- * minutes), a required text and Markdown title, and mentions only if the number appears in the text.
+ * minutes), a required text and Markdown title, and mentions only if the number appears in the text. It blocks links to
+ * `unsafe.test`, and only the owner of the group `restricted` may mention everyone.
  */
 function dingtalk(nowMs: () => number): Service {
   const bucket = new TokenBucket(20, 3000, nowMs);
@@ -32,6 +33,9 @@ function dingtalk(nowMs: () => number): Service {
       return errcode(40035, '缺少参数 title');
     if (Buffer.byteLength(body) > 20_000)
       return errcode(460101, 'message too long, exceed 20000 bytes');
+    if (text.includes('://unsafe.test')) return errcode(430101, '含有不安全的外链');
+    if (url.search.includes('restricted') && objectOf(message, 'at')?.['isAtAll'] === true)
+      return errcode(450103, '只有群主可以@全体成员');
     const called = textsOf(objectOf(message, 'at'), 'atMobiles').filter((name) =>
       text.includes(`@${name}`),
     );

@@ -10,7 +10,10 @@ import {
 } from '../../../testing/service.ts';
 import { type ServiceSetup, WEBHOOK_URL } from '../../../testing/service-setup.ts';
 
-/** A Feishu custom bot. Source: its documentation: 20 KB bodies, 5 messages a second, error codes in a 200. */
+/**
+ * A Feishu custom bot. Source: its documentation: 20 KB bodies, 5 messages a second, error codes in a 200. Public
+ * reports add that it rejects a card that mentions an unknown user.
+ */
 function feishu(nowMs: () => number): Service {
   const bucket = new TokenBucket(5, 600, nowMs);
   return posting(({ url, body }, show) => {
@@ -22,6 +25,8 @@ function feishu(nowMs: () => number): Service {
         : JSON.stringify(objectOf(message, 'card'));
     if (text.trim() === '' || text === '{}') return json(200, { code: 9499, msg: 'Bad Request' });
     if (Buffer.byteLength(body) > 20 * 1024) return json(200, { code: 9499, msg: 'Bad Request' });
+    if (textOf(message, 'msg_type') === 'interactive' && text.includes('<at id=unknown>'))
+      return json(200, { code: 11246, msg: 'ErrCode: 100290; ErrMsg: invalid user resource' });
     show({ destination: url.pathname, text });
     return json(200, { code: 0, msg: 'success', data: {} });
   });

@@ -24,7 +24,7 @@ import { ALERT_LIST, type ServiceSetup, WEBHOOK_URL } from '../../../testing/ser
  *
  * Source: Slack's documentation of incoming webhooks (plain-text responses), both methods (errors in a 200, at most 100
  * attachments, 40,000 characters, 4,000 in the text of an update) and rate limits (one message a second per webhook or channel with short bursts,
- * `Retry-After`).
+ * `Retry-After`). The channel `#no-images` forbids images.
  */
 export function slack(nowMs: () => number): Service {
   const messages = new Map<string, Shown>();
@@ -59,6 +59,8 @@ export function slack(nowMs: () => number): Service {
     }
     const attachments = objectsOf(message, 'attachments');
     if (attachments.length > 100) return errorResponse(400, 'too_many_attachments');
+    const hasImage = attachments.some((each) => 'image_url' in each || 'thumb_url' in each);
+    if (channel === '#no-images' && hasImage) return errorResponse(403, 'posting_to_channel_denied');
     const text = [
       textOf(message, 'text'),
       ...attachments.flatMap((each) => [

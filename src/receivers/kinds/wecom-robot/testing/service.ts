@@ -25,7 +25,7 @@ function wecomRobot(nowMs: () => number): Service {
     if (Buffer.byteLength(content) > (type === 'text' ? 2048 : 4096)) {
       return errcode(40058, `${type}.content exceed max length`);
     }
-    if (/<@@/.test(content)) return errcode(40031, 'invalid userid list');
+    if (/<@(?:@|unknown>)/.test(content)) return errcode(40031, 'invalid userid list');
     show({ destination: url.search, text: content });
     return errcode(0, 'ok');
   });
