@@ -2,10 +2,11 @@ import { hash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { headerText } from '../base/encoding/header-text.ts';
 import { type Identity, namedIdentity } from './identity.ts';
+import { ignoresBasicAuth } from './ignore-basic.ts';
 import { networkFilter } from './networks.ts';
 import type { ProxyConfig } from './schema.ts';
 import type { AccessSecrets } from './secrets.ts';
-import { ignoresBasicAuth, type Sessions } from './sessions.ts';
+import type { Sessions } from './sessions.ts';
 
 /** `password`: the request uses basic authentication, which the caller must verify. */
 export type Authentication =
@@ -40,7 +41,7 @@ export class Authenticator {
     const proxied = this.#fromProxy(request);
     if (proxied !== undefined) return proxied;
     const isBasic = /^basic /i.test(authorization ?? '');
-    if (isBasic && !ignoresBasicAuth(cookie)) return { kind: 'password' };
+    if (isBasic && !ignoresBasicAuth(request.headers)) return { kind: 'password' };
     if (authorization && !isBasic) return this.#fromBearer(authorization);
     const identity = this.#sessions.read(cookie);
     return identity === undefined ? { kind: 'anonymous' } : { kind: 'identified', identity };

@@ -1,14 +1,14 @@
 import { hash } from 'node:crypto';
+import type { IncomingHttpHeaders } from 'node:http';
 import { DAY_MS } from '../base/duration.ts';
 import type { BasicUsers } from './basic-users.ts';
-import { cookieValues, type EncryptedCookies } from './encrypted-cookies.ts';
+import type { EncryptedCookies } from './encrypted-cookies.ts';
 import { type Identity, namedIdentity, subjectOf } from './identity.ts';
+import { IGNORE_BASIC_COOKIE, withIgnoredPort } from './ignore-basic.ts';
 import type { OidcConfig } from './schema.ts';
 import type { SessionReference, SessionStore } from './session-store.ts';
 
 const COOKIE = 'tocsin_session';
-/** Like the basic credentials that a browser has cached, it lasts until the browser is closed. */
-const IGNORE_BASIC_COOKIE = 'tocsin_ignore_basic';
 /** Without OIDC. Longer than with it, because removing a password user ends their sessions immediately. */
 const PASSWORD_SESSION_MS = 7 * DAY_MS;
 
@@ -26,14 +26,6 @@ export interface SessionsOptions {
 }
 
 /**
- * Whether the browser has used the sign-in form or signed out. A server cannot make it forget cached basic credentials,
- * which would otherwise sign the previous user in again.
- */
-export function ignoresBasicAuth(cookieHeader: string | undefined): boolean {
-  return cookieValues(IGNORE_BASIC_COOKIE, cookieHeader).length > 0;
-}
-
-/**
  * The cookie holds the identity, and grants are evaluated for each request. Methods return `Set-Cookie` values, which
  * apply to the web UI at `baseUrl`, or else at `--web.external-url`.
  */
@@ -47,25 +39,28 @@ export class Sessions {
   }
 
   /** Undefined if the identity does not fit in a cookie. */
-  start(identity: Identity, baseUrl?: string): string | undefined {
+  start(identity: Identity, cookieHeader?: string, baseUrl?: string): string | undefined {
     const session = { ...identity, authority: this.#authorityOf(identity) };
-    return this.#options.cookies.at(baseUrl).write(COOKIE, session, this.#lifetimeMs);
+    return this.#options.cookies.at(baseUrl).write(COOKIE, session, this.#lifetimeMs, cookieHeader);
   }
 
   /** Call it once the user's password is verified. */
-  async startForPassword(user: string, baseUrl?: string): Promise<readonly string[]> {
-    const { cookies, oidc, store } = this.#options;
+  async startForPassword(
+    user: string,
+    headers: IncomingHttpHeaders,
+    baseUrl?: string,
+  ): Promise<readonly string[]> {
+    const { oidc, store } = this.#options;
     if (oidc === undefined) await store.ensureKey(this.#lifetimeMs);
-    const cookie = this.start(namedIdentity('basic', user), baseUrl);
-    return cookie === undefined ? [] : [cookie, cookies.at(baseUrl).flag(IGNORE_BASIC_COOKIE)];
+    const cookie = this.start(namedIdentity('basic', user), headers.cookie, baseUrl);
+    return cookie === undefined ? [] : [cookie, this.#ignoreBasic(headers, baseUrl)];
   }
 
   /** Revokes every session of the request: a browser may have one for each path. */
-  async end(cookieHeader: string | undefined, baseUrl?: string): Promise<readonly string[]> {
-    const { store } = this.#options;
-    await Promise.all(this.#unrevoked(cookieHeader).map((each) => store.revoke(each)));
-    const cookies = this.#options.cookies.at(baseUrl);
-    return [cookies.clear(COOKIE), cookies.flag(IGNORE_BASIC_COOKIE)];
+  async end(headers: IncomingHttpHeaders, baseUrl?: string): Promise<readonly string[]> {
+    const { cookies, store } = this.#options;
+    await Promise.all(this.#unrevoked(headers.cookie).map((each) => store.revoke(each)));
+    return [cookies.at(baseUrl).clear(COOKIE, headers.cookie), this.#ignoreBasic(headers, baseUrl)];
   }
 
   /** Undefined without a valid session. */
@@ -76,6 +71,12 @@ export class Sessions {
       if (current !== undefined && current === authority) return { ...identity, isSession: true };
     }
     return undefined;
+  }
+
+  #ignoreBasic(headers: IncomingHttpHeaders, baseUrl: string | undefined): string {
+    return this.#options.cookies
+      .at(baseUrl)
+      .plain(IGNORE_BASIC_COOKIE, withIgnoredPort(headers, baseUrl));
   }
 
   #unrevoked(cookieHeader: string | undefined): (SessionReference & { session: Session })[] {

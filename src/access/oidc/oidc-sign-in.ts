@@ -93,9 +93,9 @@ export class OidcSignIn {
       logger.warn('OIDC sign-in failed', client.describeError(error));
       return { kind: 'failed', next, failure: 'rejected' };
     }
-    const session = this.#startSession(await this.#claimsOf(user));
+    const session = this.#startSession(await this.#claimsOf(user), cookieHeader);
     if (session === undefined) return { kind: 'failed', next, failure: 'tooManyGroups' };
-    const cleared = [name, SIGNED_OUT_COOKIE].map((each) => cookies.clear(each));
+    const cleared = [name, SIGNED_OUT_COOKIE].map((each) => cookies.clear(each, cookieHeader));
     return { kind: 'signed-in', next, cookies: [session, ...cleared] };
   }
 
@@ -103,8 +103,13 @@ export class OidcSignIn {
    * Returns `Set-Cookie` values. The provider's session stays open, because other applications share it, so the next
    * sign-in asks the provider to authenticate the user again.
    */
-  signOut(): readonly string[] {
-    const signedOut = this.#options.cookies.write(SIGNED_OUT_COOKIE, true, SIGNED_OUT_MS);
+  signOut(cookieHeader: string | undefined): readonly string[] {
+    const signedOut = this.#options.cookies.write(
+      SIGNED_OUT_COOKIE,
+      true,
+      SIGNED_OUT_MS,
+      cookieHeader,
+    );
     return signedOut === undefined ? [] : [signedOut];
   }
 
@@ -135,7 +140,7 @@ export class OidcSignIn {
   }
 
   /** Undefined if the user has too many groups to get access. */
-  #startSession(claims: Claims): string | undefined {
+  #startSession(claims: Claims, cookieHeader: string | undefined): string | undefined {
     const { config, grants, sessions } = this.#options;
     const identity = this.#identityOf(claims);
     const logger = this.#options.logger.with({ user: identity.name, subject: subjectOf(identity) });
@@ -156,7 +161,7 @@ export class OidcSignIn {
         received_claims: logValue(Object.keys(claims)),
       });
     }
-    const cookie = sessions.start(identity);
+    const cookie = sessions.start(identity, cookieHeader);
     const fields = { groups: identity.groups.join(','), ...groupFields };
     if (cookie === undefined) logger.warn('too many granted groups for a session cookie');
     else if (canView) logger.info('user signed in', fields);

@@ -2,9 +2,9 @@ import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/com
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AccessControl } from '../../access/access-control.ts';
 import { type Identity, subjectOf, withPersonName } from '../../access/identity.ts';
+import { ignoresBasicAuth } from '../../access/ignore-basic.ts';
 import { logValue } from '../../access/log-value.ts';
 import { type Permissions, subjectsWithRole } from '../../access/permissions.ts';
-import { ignoresBasicAuth } from '../../access/sessions.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { ApiError } from '../http/api-error.ts';
 import { type EndpointOptions, rolesOf } from '../http/endpoint.ts';
@@ -88,7 +88,7 @@ export class AccessGuard implements CanActivate {
     const isFromWebUi =
       url.includes(`${EXT_PREFIX}/`) ||
       (headers.referer !== undefined && headers.accept === 'application/json');
-    return usesPasswords && !isFromWebUi && !ignoresBasicAuth(headers.cookie)
+    return usesPasswords && !isFromWebUi && !ignoresBasicAuth(headers)
       ? BASIC_CHALLENGE
       : BEARER_CHALLENGE;
   }

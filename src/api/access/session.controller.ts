@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import { Body, Controller, Headers, HttpCode, Post, Req, Res, UsePipes } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AccessControl } from '../../access/access-control.ts';
@@ -46,12 +47,12 @@ export class SessionController {
     @Req() { raw: request, routeOptions }: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<void> {
-    const { socket } = request;
+    const { socket, headers } = request;
     const result =
       this.passwords.cached(login) ?? (await this.passwords.check(login, socket.remoteAddress));
     if (result.kind === 'valid') {
       const { user, baseUrl } = login;
-      const cookies = await this.access.policy?.sessions.startForPassword(user, baseUrl);
+      const cookies = await this.access.policy?.sessions.startForPassword(user, headers, baseUrl);
       void reply.header('set-cookie', cookies ?? []);
       this.#logger.info('user signed in', { user, address: clientAddress(socket) });
       return;
@@ -77,13 +78,16 @@ export class SessionController {
   @Endpoint({ ...SESSION_ENDPOINT, summary: 'End the session on all replicas' })
   async signOut(
     @Body() body: string | undefined,
-    @Headers('cookie') cookie: string | undefined,
+    @Headers() headers: IncomingHttpHeaders,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<void> {
     const { policy } = this.access;
     if (policy === undefined) return;
-    const cookies = await policy.sessions.end(cookie, baseUrlOf(body));
-    void reply.header('set-cookie', [...cookies, ...(policy.sso?.signIn.signOut() ?? [])]);
+    const cookies = await policy.sessions.end(headers, baseUrlOf(body));
+    void reply.header('set-cookie', [
+      ...cookies,
+      ...(policy.sso?.signIn.signOut(headers.cookie) ?? []),
+    ]);
   }
 }
 

@@ -3,8 +3,8 @@ import { Controller, Get, Headers, HttpCode, Query, Req, Res } from '@nestjs/com
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AccessControl } from '../../access/access-control.ts';
 import type { Identity } from '../../access/identity.ts';
+import { ignoresBasicAuth } from '../../access/ignore-basic.ts';
 import type { SignInStep } from '../../access/oidc/oidc-sign-in.ts';
-import { ignoresBasicAuth } from '../../access/sessions.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { ACK_POLICY } from '../ack/style.ts';
 import { languageOf } from '../ack/texts.ts';
@@ -57,7 +57,7 @@ export class SignInController {
     else if (query['with']?.[0] !== 'password')
       this.#respond(headers, reply, await policy.sso.signIn.start(next, headers.cookie));
     else if (user === undefined) this.#challenge(headers, reply, '../', next);
-    else redirect(reply, `../${next}`, [policy.sessions.start(user) ?? []].flat());
+    else redirect(reply, `../${next}`, [policy.sessions.start(user, headers.cookie) ?? []].flat());
   }
 
   /** Browsers resend a password only below the directory that asked for it, so this route is at the root. */
@@ -93,7 +93,7 @@ export class SignInController {
   }
 
   #challenge(headers: IncomingHttpHeaders, reply: FastifyReply, root: string, next: string): void {
-    if (ignoresBasicAuth(headers.cookie)) redirect(reply, passwordFormUrl(root, next));
+    if (ignoresBasicAuth(headers)) redirect(reply, passwordFormUrl(root, next));
     else {
       void reply.header('www-authenticate', BASIC_CHALLENGE);
       this.#fail(headers, reply, { error: 'passwordRequired', root, next });
