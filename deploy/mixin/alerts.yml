@@ -207,6 +207,23 @@ groups:
           summary: A notification template is failing.
           description: '{{ $labels.instance }} is sending plain-text fallbacks, or nothing if the template selects the recipient. The log names the template and its location.'
 
+      - alert: TocsinEventWebhookFailing
+        expr: max by (job, receiver) (tocsin_event_webhooks_failing) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Events are not reaching {{ $labels.receiver }}.
+          description: 'An event webhook of {{ $labels.receiver }} keeps failing, so its system may name the wrong person as on call. GET /api/ext/v1/receivers/health has the last error.'
+
+      - alert: TocsinWebhookEventsDropped
+        expr: sum by (job) (increase(tocsin_webhook_events_total{outcome="dropped"}[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: Webhook events were dropped.
+          description: An event webhook has missed events, such as acknowledgements. Notifications continue. The log names the receiver and the reason.
+
       - alert: TocsinButtonsDisconnected
         # Two programs that poll one Telegram bot keep reconnecting, so frequent failures count too. Those of a replica that
         # stays disconnected do not, because another one takes over.

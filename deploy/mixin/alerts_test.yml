@@ -170,6 +170,25 @@ tests:
               summary: Critical alerts are not reaching ops.
               description: 'ops has not been notified of 3 critical alerts because slack is failing. GET /api/ext/v1/receivers/health has the last error.'
 
+  - name: a failing event webhook and a dropped event
+    interval: 1m
+    input_series:
+      - series: tocsin_event_webhooks_failing{job="tocsin", instance="a", receiver="slack-group"}
+        values: 1x20
+      - series: tocsin_webhook_events_total{job="tocsin", instance="a", outcome="failed"}
+        values: 0+1x20
+      - series: tocsin_webhook_events_total{job="tocsin", instance="a", outcome="dropped"}
+        values: 0x10 1x10
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname, receiver) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="TocsinEventWebhookFailing", receiver="slack-group"}', value: 1 }
+          - { labels: '{alertname="TocsinWebhookEventsDropped"}', value: 1 }
+
   - name: a full disk, a database outage, a broken template, rejected alerts, overload, restarts
     interval: 1m
     input_series:

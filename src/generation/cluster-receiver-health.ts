@@ -7,7 +7,7 @@ import { mapInSteps, TimeSlices } from '../base/time-slices.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { PeerQuery } from '../cluster/link/peer-query.ts';
 import { nameOf } from '../notify/notifier.ts';
-import type { IntegrationHealth } from '../routing/dispatch/receiver-health.ts';
+import type { ReportedHealth } from '../routing/dispatch/receiver-health.ts';
 import { ReceiverMonitor } from './receiver-monitor.ts';
 
 const summarySchema = z.object({
@@ -27,7 +27,7 @@ const summarySchema = z.object({
   undeliveredCritical: z.int(),
 });
 
-/** `IntegrationHealth` with counts instead of alerts. */
+/** `ReportedHealth` with counts instead of alerts. */
 export type HealthSummary = Readonly<z.infer<typeof summarySchema>>;
 
 export interface ClusterHealth {
@@ -84,7 +84,7 @@ export class ClusterReceiverHealth {
   }
 }
 
-function summarize({ integration, undelivered, ...health }: IntegrationHealth): HealthSummary {
+function summarize({ integration, undelivered, ...health }: ReportedHealth): HealthSummary {
   const { receiver, name, index } = integration;
   const critical = [...undelivered].filter((labels) => severityOf(labels) === 'critical');
   return {

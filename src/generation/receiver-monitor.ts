@@ -2,17 +2,41 @@ import { Injectable } from '@nestjs/common';
 import { Registry } from '@prometheus-io/client';
 import { Clock } from '../base/clock.ts';
 import { mapInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
+import { nameOf } from '../notify/notifier.ts';
 import { receiverHealthMetrics } from '../routing/dispatch/receiver-health.metrics.ts';
-import { type IntegrationHealth, ReceiverHealth } from '../routing/dispatch/receiver-health.ts';
+import {
+  type IntegrationHealth,
+  ReceiverHealth,
+  type ReportedHealth,
+} from '../routing/dispatch/receiver-health.ts';
 import { ContactHealth } from '../receivers/contacts/contact-health.ts';
 import { ReceiverTests } from './receiver-tests.ts';
 import { RecipientReader } from './recipient-reader.ts';
 import { Router } from './router.ts';
 
+const UNUSED: Omit<ReportedHealth, 'integration'> = {
+  failingSinceMs: undefined,
+  lastSuccessAtMs: undefined,
+  lastError: undefined,
+  pausedUntilMs: undefined,
+  undelivered: new Set(),
+};
+
+/** The outcomes of a webhook's events. The fields mean what they do in `IntegrationHealth`. */
+export interface EventWebhookHealth {
+  readonly receiver: string;
+  readonly index: number;
+  readonly failingSinceMs: number | undefined;
+  readonly lastSuccessAtMs?: number | undefined;
+  readonly lastError?: string | undefined;
+  readonly lastErrorAtMs?: number | undefined;
+}
+
 /** Tracks which integrations are failing, across reloads. */
 @Injectable()
 export class ReceiverMonitor {
   readonly #health = new ReceiverHealth();
+  #eventWebhooks: () => readonly EventWebhookHealth[] = () => [];
 
   constructor(
     private readonly router: Router,
@@ -26,13 +50,29 @@ export class ReceiverMonitor {
     receiverHealthMetrics(registry, this, slices);
   }
 
-  /** The health of each integration that a route uses, in the order of the configuration. */
-  *receiverHealth(): Steps<readonly IntegrationHealth[]> {
+  /** Events are sent by a layer above this one. */
+  addEventWebhooks(health: () => readonly EventWebhookHealth[]): void {
+    this.#eventWebhooks = health;
+  }
+
+  /** The health of each integration that a route uses, in the order of the configuration, and then of the other event webhooks. */
+  *receiverHealth(): Steps<readonly ReportedHealth[]> {
     const all = yield* this.#health.at(this.clock.now(), this.router.generation);
-    return yield* mapInSteps(all, (each) => {
+    const routed = yield* mapInSteps(all, (each) => {
       const logged = this.#withLoggedSuccess(each);
       return this.#withTest(this.#withContactFailure(this.#withUnreportedCall(logged)));
     });
+    const eventWebhooks = this.#eventWebhooks();
+    if (eventWebhooks.length === 0) return routed;
+    const byName = new Map<string, ReportedHealth>(
+      routed.map((each) => [nameOf(each.integration), each]),
+    );
+    for (const { receiver, index, ...events } of eventWebhooks) {
+      const integration = { receiver, name: 'webhook', index };
+      const name = nameOf(integration);
+      byName.set(name, withEvents(byName.get(name) ?? { ...UNUSED, integration }, events));
+    }
+    return [...byName.values()];
   }
 
   /** A test does not end a failure, because the alerts are undelivered until their retry. */
@@ -70,4 +110,17 @@ export class ReceiverMonitor {
       lastError: (failingSinceMs < Infinity ? lastError : undefined) ?? failure.message,
     };
   }
+}
+
+/** A current failure of notifications matters more than one of events, and that more than a past error. */
+function withEvents(
+  health: ReportedHealth,
+  events: Omit<EventWebhookHealth, 'receiver' | 'index'>,
+): ReportedHealth {
+  const showsEvents =
+    health.failingSinceMs === undefined &&
+    (events.failingSinceMs !== undefined || health.lastError === undefined);
+  const { failingSinceMs, lastError, lastErrorAtMs } = showsEvents ? events : health;
+  const lastSuccessAtMs = health.lastSuccessAtMs ?? events.lastSuccessAtMs;
+  return { ...health, failingSinceMs, lastError, lastErrorAtMs, lastSuccessAtMs };
 }

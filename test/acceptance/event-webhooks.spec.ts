@@ -81,9 +81,15 @@ it("a webhook without a payload gets the documented fields, and none of the pers
   });
 });
 
-it('an error that Slack returns with status 200 is reported', async () => {
+it('an error that Slack returns with status 200 is reported, and a corrected token ends it', async () => {
   files.write('slack.token', 'xoxb-revoked');
   await cover('second', 'alice');
   const warning = /failed to send webhook event.*slack-group\/webhook\[0\].*invalid_auth/;
   await eventually(() => warning.test(server.program.output), 'the warning', WAIT_MS);
+  expect((await api('GET', '/metrics')).text).toContain(
+    'tocsin_event_webhooks_failing{receiver="slack-group"} 1',
+  );
+  files.write('slack.token', 'xoxb-valid');
+  await api('POST', '/-/reload');
+  await eventually(() => groups.get('S0ONCALL') === 'U01ALICE', 'alice in the group', WAIT_MS);
 });

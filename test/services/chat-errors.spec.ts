@@ -121,13 +121,11 @@ describe('a chat that rejects the essential message', () => {
   });
 });
 
-describe('slack', () => {
-  it('sends the essential message to a channel that forbids images', async () => {
-    const settings = { ...SLACK_APP, channel: '#no-images', image_url: 'https://graphs.test/a' };
-    const { lab } = labOf(caseOf('slack', settings));
-    const report = await lab.notify(alerts(1, lab.clock.now()));
-    expect(report.integrations).toMatchObject([{ kind: 'sent', attempts: 1 }]);
-  });
+it('slack: sends the essential message to a channel that forbids images', async () => {
+  const settings = { ...SLACK_APP, channel: '#no-images', image_url: 'https://graphs.test/a' };
+  const { lab } = labOf(caseOf('slack', settings));
+  const report = await lab.notify(alerts(1, lab.clock.now()));
+  expect(report.integrations).toMatchObject([{ kind: 'sent', attempts: 1 }]);
 });
 
 it('ntfy: stays below the rate that gets an address banned after the daily quota', async () => {

@@ -1,21 +1,20 @@
 import { Gauge, type Registry } from '@prometheus-io/client';
 import { severityOf } from '../../alerts/severity.ts';
 import type { Steps, TimeSlices } from '../../base/time-slices.ts';
-import type { IntegrationHealth } from './receiver-health.ts';
-import type { Integration } from '../../notify/notifier.ts';
+import type { ReportedHealth } from './receiver-health.ts';
 
 const LABELS = ['receiver', 'integration'];
 
 /** Exposes `GET /api/ext/v1/receivers/health` as metrics, computed at scrape time. */
 export function receiverHealthMetrics(
   registry: Registry,
-  health: { receiverHealth(): Steps<readonly IntegrationHealth[]> },
+  health: { receiverHealth(): Steps<readonly ReportedHealth[]> },
   slices: TimeSlices,
 ): void {
   const registers = [registry];
-  let pending: Promise<readonly IntegrationHealth[]> | undefined;
+  let pending: Promise<readonly ReportedHealth[]> | undefined;
   /** A scrape collects both gauges concurrently, so they share one computation. */
-  const all = (): Promise<readonly IntegrationHealth[]> =>
+  const all = (): Promise<readonly ReportedHealth[]> =>
     (pending ??= slices.run(health.receiverHealth()).finally(() => {
       pending = undefined;
     }));
@@ -51,6 +50,9 @@ export function receiverHealthMetrics(
   });
 }
 
-function labelsOf({ receiver, name }: Integration): Record<'receiver' | 'integration', string> {
+function labelsOf({
+  receiver,
+  name,
+}: ReportedHealth['integration']): Record<'receiver' | 'integration', string> {
   return { receiver, integration: name };
 }

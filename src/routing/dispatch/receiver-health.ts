@@ -28,6 +28,11 @@ export interface IntegrationHealth {
   readonly undelivered: ReadonlySet<LabelSet>;
 }
 
+/** Also describes an event webhook that no route uses, which has no running integration. */
+export type ReportedHealth = Omit<IntegrationHealth, 'integration'> & {
+  readonly integration: Pick<Integration, 'receiver' | 'name' | 'index'>;
+};
+
 /** The parts of the active configuration that health is computed from. */
 export interface HealthSource extends ProblemSource {
   readonly dispatcher: Pick<Dispatcher, 'liveGroups' | 'flushNow'>;

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
 import { Clock } from '../../../base/clock.ts';
+import { MINUTE_MS } from '../../../base/duration.ts';
 import { Logger } from '../../../base/logger.ts';
 import type { Commit, Reloadable } from '../../../base/reloadable.ts';
 import { Scheduler } from '../../../base/scheduler.ts';
@@ -12,16 +13,19 @@ import type { ReceiverConfig } from '../../../receivers/schema.ts';
 import type { Person } from '../../people/schema.ts';
 import { IdleSender } from '../announcements/idle-sender.ts';
 import { Outbox, OUTBOX_INTERVAL_MS } from '../outbox.ts';
+import { EventHealth } from './event-health.ts';
 import { notificationOf } from './event-notification.ts';
 import { EventQueue, type PendingDelivery, webhookName } from './event-queue.ts';
-import { EventsMetrics } from './events.metrics.ts';
 import { OnCallEvents } from './on-call-events.ts';
 import type { Subscription } from './schema.ts';
 
 /** Selects one sending order for all events. */
 const ORDER_KEY = 'tocsin-event';
-/** A program can detect a duplicate by its ID, so a lost response is always retried. */
-const POLICY = { maxUnknownOutcomes: Infinity, cooldownMs: Infinity };
+/**
+ * A program can detect a duplicate by its ID, so a lost response is always retried. A rejected member on call is sent again
+ * as a rejected notification is, after the default `group_interval`.
+ */
+const POLICY = { maxUnknownOutcomes: Infinity, cooldownMs: 5 * MINUTE_MS };
 /** Per webhook. Several, so that one event that keeps failing holds up only its own subject. */
 const MAX_OPEN_SUBJECTS = 5;
 
@@ -36,7 +40,7 @@ interface Loaded {
 
 /** The attempts of one webhook, which never wait for another's. */
 interface Lane {
-  readonly outbox: Outbox;
+  outbox: Outbox;
   isSending: boolean;
 }
 
@@ -52,7 +56,7 @@ export class EventDispatcher implements Reloadable<Loaded> {
     private readonly router: Router,
     private readonly sender: IdleSender,
     private readonly connection: ClusterConnection,
-    private readonly metrics: EventsMetrics,
+    private readonly health: EventHealth,
     private readonly clock: Clock,
     private readonly logger: Logger,
     completeness: StateCompleteness,
@@ -72,11 +76,14 @@ export class EventDispatcher implements Reloadable<Loaded> {
       this.queue.configure(extensions?.eventWebhooks ?? [], receivers);
       this.#people = extensions?.people ?? [];
       this.onCall.invalidate();
+      // The reload may have corrected what made an event fail, so it is due again.
+      for (const lane of this.#lanes.values()) lane.outbox = new Outbox(POLICY, this.clock);
     };
   }
 
   #dispatch(): void {
-    const backlogs = this.queue.backlogs();
+    const backlogs = this.queue.backlogs(this.onCall);
+    this.health.prune();
     for (const [name, { isSending }] of this.#lanes)
       if (!isSending && !backlogs.has(name)) this.#lanes.delete(name);
     for (const [name, backlog] of backlogs) {
@@ -99,7 +106,7 @@ export class EventDispatcher implements Reloadable<Loaded> {
       attempted = undefined;
       const pending = backlog.filter((each) => this.queue.isPending(each));
       await outbox.deliver(
-        firstOfSubjects(pending).map((delivery) => ({
+        this.#openDeliveries(pending).map((delivery) => ({
           key: delivery.id,
           waitMs,
           start: () => (attempted === undefined ? this.#send((attempted = delivery)) : undefined),
@@ -107,6 +114,14 @@ export class EventDispatcher implements Reloadable<Loaded> {
         })),
       );
     } while (this.#isFinished(attempted));
+  }
+
+  /** A schedule's event that has failed takes no place among the open subjects, because it may be kept for a whole shift. */
+  #openDeliveries(pending: readonly PendingDelivery[]): readonly PendingDelivery[] {
+    const { kept = [], others = [] } = Object.groupBy(pending, (each) =>
+      this.health.hasFailed(each) && this.onCall.isKept(each) ? 'kept' : 'others',
+    );
+    return [...firstOfSubjects(others), ...kept];
   }
 
   #isFinished(delivery: PendingDelivery | undefined): boolean {
@@ -127,7 +142,7 @@ export class EventDispatcher implements Reloadable<Loaded> {
   }
 
   #record(delivery: PendingDelivery, result: SendResult, isFinal: boolean): void {
-    this.metrics.count(result.kind);
+    this.health.record(delivery, result, isFinal);
     if (result.kind === 'sent') {
       this.queue.finish(delivery);
       return;
@@ -138,7 +153,11 @@ export class EventDispatcher implements Reloadable<Loaded> {
       err: result.message,
       stack: result.stack,
     });
-    if (isFinal) this.queue.drop(delivery, 'permanent failure');
+    if (!isFinal) return;
+    if (!this.onCall.isKept(delivery)) this.queue.drop(delivery, 'permanent failure');
+    // Slack cannot empty a group. Nothing can correct that, so it is no failure of the webhook.
+    else if (result.isContentRejected && delivery.event.member === undefined)
+      this.queue.finish(delivery);
   }
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
-/** How long an event is retried. Its record lasts an hour longer, so that the drop is reported. */
+/** How long an event other than the member on call is retried. Its record lasts an hour longer, so that the drop is reported. */
 export const RETRY_MS = DAY_MS;
 /** A member who is on call for longer is announced again. */
 const MEMBER_RETENTION_MS = 365 * DAY_MS;
@@ -24,6 +24,8 @@ const deliverySchema = z.looseObject({
   atMs: z.int(),
   /** Removed once it is sent or dropped. */
   event: z.optional(webhookEventSchema),
+  /** When `event` was removed. */
+  endedAtMs: z.optional(z.int()),
 });
 
 /** One event for one webhook. */
@@ -33,7 +35,12 @@ const DELIVERY_FORMAT: RecordFormat<Delivery> = {
   name: 'event-delivery',
   key: ({ id, index, receiver }) => `${id} ${index} ${receiver}`,
   versionNs: ({ atMs, event }) => msToNs(atMs) + (event === undefined ? 1n : 0n),
-  expiresAtNs: ({ atMs }) => msToNs(atMs + RETRY_MS + HOUR_MS),
+  expiresAtNs: ({ atMs, event, endedAtMs = atMs }) =>
+    msToNs(
+      event?.type === 'on_call_changed'
+        ? atMs + MEMBER_RETENTION_MS
+        : Math.max(atMs, endedAtMs) + RETRY_MS + HOUR_MS,
+    ),
   ...jsonCodec(deliverySchema, { isCanonical: true }),
 };
 

@@ -8,6 +8,7 @@ import { EscalationModule } from '../../escalation/escalation.module.ts';
 import { SchedulesModule } from '../../schedules/schedules.module.ts';
 import { AnnouncementsModule } from '../announcements/announcements.module.ts';
 import { EventDispatcher } from './event-dispatcher.ts';
+import { EventHealth } from './event-health.ts';
 import { EventQueue } from './event-queue.ts';
 import { EventsMetrics } from './events.metrics.ts';
 import { IncidentEvents } from './incident-events.ts';
@@ -24,7 +25,14 @@ import { OnCallEvents } from './on-call-events.ts';
     RecordsModule,
     SchedulesModule,
   ],
-  providers: [EventsMetrics, EventQueue, IncidentEvents, OnCallEvents, EventDispatcher],
+  providers: [
+    EventsMetrics,
+    EventQueue,
+    EventHealth,
+    IncidentEvents,
+    OnCallEvents,
+    EventDispatcher,
+  ],
   exports: [EventDispatcher],
 })
 export class EventsModule {}

@@ -8,11 +8,11 @@ import { Records } from '../../../cluster/records/records.ts';
 import { Router } from '../../../generation/router.ts';
 import { Overrides } from '../../schedules/overrides.ts';
 import { REPORTED_MEMBER_KIND, type ReportedMember, reportedMemberKey } from './event-kinds.ts';
-import { EventQueue } from './event-queue.ts';
+import { EventQueue, type OnCallState, type PendingDelivery } from './event-queue.ts';
 
 /** Queues an event whenever the member on call differs from the last one reported, whatever the cause. */
 @Injectable()
-export class OnCallEvents {
+export class OnCallEvents implements OnCallState {
   readonly #reported: RecordCollection<ReportedMember>;
   /** No member changes within this period, unless an override or the configuration does. */
   #unchanged = { fromMs: 0, untilMs: 0 };
@@ -31,6 +31,20 @@ export class OnCallEvents {
 
   invalidate(): void {
     this.#unchanged = { fromMs: 0, untilMs: 0 };
+  }
+
+  isKept({ receiver, event: { schedule } }: PendingDelivery): boolean {
+    if (schedule === undefined || !this.router.generation.onCall.roster.schedules.has(schedule))
+      return false;
+    return this.queue
+      .subscriptionsTo('on_call_changed')
+      .filter((each) => each.receiver === receiver)
+      .some(({ schedules }) => schedules.length === 0 || schedules.includes(schedule));
+  }
+
+  isOutdated({ receiver, atMs, event: { schedule = '', member } }: PendingDelivery): boolean {
+    const last = this.#reported.get(reportedMemberKey({ receiver, schedule }));
+    return last !== undefined && last.atMs > atMs && last.member !== member;
   }
 
   *check(): Steps<void> {

@@ -314,6 +314,13 @@ describe('post_updates_to_thread', () => {
       },
     ],
     [
+      'still replies after an unknown error',
+      later,
+      [failure('new_error'), replied],
+      [UPDATE, REPLY],
+      { kind: 'sent' },
+    ],
+    [
       'starts a new thread if the first message was deleted',
       later,
       [failure('message_not_found'), posted, replied],

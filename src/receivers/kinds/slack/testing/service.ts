@@ -60,7 +60,8 @@ export function slack(nowMs: () => number): Service {
     const attachments = objectsOf(message, 'attachments');
     if (attachments.length > 100) return errorResponse(400, 'too_many_attachments');
     const hasImage = attachments.some((each) => 'image_url' in each || 'thumb_url' in each);
-    if (channel === '#no-images' && hasImage) return errorResponse(403, 'posting_to_channel_denied');
+    if (channel === '#no-images' && hasImage)
+      return errorResponse(403, 'posting_to_channel_denied');
     const text = [
       textOf(message, 'text'),
       ...attachments.flatMap((each) => [
