@@ -39,7 +39,7 @@ describe.each(TRANSPORTS)('three replicas with %s', (transport) => {
     await lab.cluster.advance(MINUTE_MS);
     const failing = { failingSinceMs: expect.any(Number), lastError: '401' };
     expect(await healthAt(lab, replicas[2])).toMatchObject(failing);
-    expect(await replicas[0].parts.app.get(Registry).metrics()).toContain(
+    expect(await lab.complete(replicas[0].parts.app.get(Registry).metrics())).toContain(
       'tocsin_event_webhooks_failing{receiver="sync"} 1',
     );
     lab.respond = () => undefined;
