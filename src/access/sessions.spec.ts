@@ -3,7 +3,6 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { NodeRandom } from '../base/node/node-random.ts';
 import { Secret } from '../base/secret.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
-import { NO_BASIC_USERS } from './basic-users.ts';
 import { EncryptedCookies } from './encrypted-cookies.ts';
 import { ignoresBasicAuth } from './ignore-basic.ts';
 import { Sessions } from './sessions.ts';
@@ -11,7 +10,7 @@ import { testSessionStore } from './testing/session-store.ts';
 
 const clock = new ManualClock();
 const users = {
-  ...NO_BASIC_USERS,
+  fileError: () => undefined,
   hashes: () => new Map(['alice', 'bob'].map((name) => [name, new Secret(name)])),
 };
 /** The cookies of one host, whatever the port. */

@@ -34,7 +34,7 @@ function dingtalk(nowMs: () => number): Service {
     if (Buffer.byteLength(body) > 20_000)
       return errcode(460101, 'message too long, exceed 20000 bytes');
     if (text.includes('://unsafe.test')) return errcode(430101, '含有不安全的外链');
-    if (url.search.includes('restricted') && objectOf(message, 'at')?.['isAtAll'] === true)
+    if (url.search.includes('restricted') && objectOf(message, 'at')['isAtAll'] === true)
       return errcode(450103, '只有群主可以@全体成员');
     const called = textsOf(objectOf(message, 'at'), 'atMobiles').filter((name) =>
       text.includes(`@${name}`),
