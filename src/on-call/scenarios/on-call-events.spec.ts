@@ -39,8 +39,9 @@ describe.each(TRANSPORTS)('three replicas with %s', (transport) => {
     await lab.cluster.advance(MINUTE_MS);
     const failing = { failingSinceMs: expect.any(Number), lastError: '401' };
     expect(await healthAt(lab, replicas[2])).toMatchObject(failing);
-    expect(await lab.complete(replicas[0].parts.app.get(Registry).metrics())).toContain(
-      'tocsin_event_webhooks_failing{receiver="sync"} 1',
+    const registry = replicas[0].parts.app.get(Registry);
+    expect(await registry.getSingleMetricAsString('tocsin_event_webhooks_failing')).toContain(
+      '{receiver="sync"} 1',
     );
     lab.respond = () => undefined;
     await lab.cluster.advance(6 * MINUTE_MS);
