@@ -26,7 +26,9 @@ async function healthAt(
   lab: EventLab,
   { parts }: ClusterReplica,
 ): Promise<HealthSummary | undefined> {
-  const { integrations } = await lab.complete(parts.app.get(ClusterReceiverHealth).read());
+  const health = parts.app.get(ClusterReceiverHealth).read();
+  await lab.cluster.advance(1000);
+  const { integrations } = await health;
   return integrations.find(({ receiver }) => receiver === 'sync');
 }
 
@@ -52,7 +54,7 @@ describe.each(TRANSPORTS)('three replicas with %s', (transport) => {
 
 describe('the member on call', () => {
   it.each([REJECTED, INVALID])(
-    'is retried slowly after a $reason, and at once after a reload',
+    'is retried slowly after $reason, and at once after a reload',
     async (failure) => {
       const lab = new EventLab(ON_CALL);
       lab.respond = () => failure;
