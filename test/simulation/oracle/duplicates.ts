@@ -174,7 +174,8 @@ function hasUnsentResolution(
     );
   const mayRace = plan.replicas > 1 && escalationIntegrations(plan).includes(integration);
   if (mayRace && hasResolution([last.atMs - LATENCY_MS, last.atMs + LATENCY_MS])) return true;
-  return !sendsResolved(plan, integration) && hasResolution([last.atMs, atMs]);
+  // The team's resolution can be in flight beside this page.
+  return !sendsResolved(plan, integration) && hasResolution([last.atMs, atMs + LATENCY_MS]);
 }
 
 /**

@@ -40,10 +40,15 @@ export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval
         evidence.conditions.expiryMs(post) + contract.boundMs,
       ]),
   );
+  // From a clock that is ahead, a resolution is a firing alert that ends soon, until it is resent.
+  const postdated = groupMembers(evidence, alert).flatMap(({ id }): Interval[] => {
+    const last = posts.findLast((each) => each.id === id);
+    return last?.firing === false && last.endsAtMs > last.sentMs ? [[last.endsAtMs, Infinity]] : [];
+  });
   const mutes: Interval[] = [];
   for (const mute of alert.muted.possibly) {
     const gaps = mutes.map(([, toMs]): Interval => [toMs, toMs + contract.boundMs]);
-    if (overlapsAny(mute, [...expiries, ...gaps])) mutes.push(mute);
+    if (overlapsAny(mute, [...expiries, ...postdated, ...gaps])) mutes.push(mute);
   }
   return mutes;
 }
