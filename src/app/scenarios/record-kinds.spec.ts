@@ -391,6 +391,9 @@ describe('every record kind', () => {
     const late = stored.filter(({ expires }) => expires > msToNs(LAST_EXPIRY_MS));
     expect(late.map(({ kind }) => kind)).toEqual([]);
 
+    // An unsent webhook event is dropped after a day, and its record expires a day after that.
+    clock.step(2 * DAY_MS);
+    await clock.advance(HOUR_MS);
     clock.step(LAST_EXPIRY_MS - clock.now());
     await clock.advance(HOUR_MS);
     expect(Object.values(recordsOf(replica)).flat()).toEqual([]);
