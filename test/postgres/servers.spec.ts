@@ -157,12 +157,15 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         expect(
           await getJson(`${newcomer.url}/api/ext/v1/history/alerts?alertname=noted`),
         ).toMatchObject({ alerts: [{ endsAt: expect.any(String) }] });
+        // A follower's flush, which sends nothing, may be listed too.
+        const sent = ['all alerts resolved', 'first notification'].map((reason) =>
+          expect.objectContaining({
+            integrations: [expect.objectContaining({ kind: 'sent', reason })],
+          }),
+        );
         expect(
           await getJson(`${newcomer.url}/api/ext/v1/explain?label=alertname%3Dnoted`),
-        ).toMatchObject({
-          fires: false,
-          routes: [{ flushes: [{}, {}] }],
-        });
+        ).toMatchObject({ fires: false, routes: [{ flushes: expect.arrayContaining(sent) }] });
         expect(await getJson(`${newcomer.url}/api/ext/v1/audit?limit=1`)).toMatchObject({
           entries: [{ by: 'me', action: 'silence created', after: { comment: 'audited' } }],
         });

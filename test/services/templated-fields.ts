@@ -149,7 +149,9 @@ export const TEMPLATED_FIELDS: Readonly<
       actions: [{ text: field('Runbook'), url: field(URL), msg: field('msg') }],
     },
   ],
-  discord: (field) => [{ content: field('@here'), title: field(), message: field() }],
+  discord: (field) => [
+    { content: field('@here'), title: field(), message: field(), color: field('blue') },
+  ],
   msteams: (field) => [{ title: field(), summary: field(), text: field() }],
   msteamsv2: (field) => [{ title: field(), text: field() }],
   webex: (field) => [{ message: field() }],
