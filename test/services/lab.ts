@@ -43,7 +43,7 @@ const NOTHING_COUNTED = { inc: () => undefined };
 const hash = await createAlertHash();
 
 /** A configuration with one integration, in the main or extensions file as its type requires. */
-function configOf({ kind, item, extensions: more }: ServiceCase): Config {
+export function configOf({ kind, item, extensions: more }: ServiceCase): Config {
   const route = { receiver: 'team' };
   const receiver = { name: 'team', [`${kind}_configs`]: [item] };
   const isExtension = !INTEGRATION_KINDS.some((each) => each === kind);

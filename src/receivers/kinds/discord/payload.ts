@@ -6,7 +6,7 @@ import { unlessEmpty, unlessEssential } from '../../payload/unless-empty.ts';
 import type { PayloadOf } from '../../http/webhook-url.ts';
 import { type Fits, isBlank, nonBlank } from '../../templating.ts';
 import { MARKDOWN } from '../../texts/markup.ts';
-import type { DiscordConfig } from './schema.ts';
+import { DEFAULT_COLOR, type DiscordConfig } from './schema.ts';
 
 /** In characters. Source: Discord's documentation of embeds and messages. */
 const LIMITS = { title: 256, message: 4096, content: 2000 };
@@ -45,7 +45,7 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
         title,
         description,
         color:
-          parseColor(texts.attribute(config.color)) ??
+          parseColor(texts.attribute(config.color ?? DEFAULT_COLOR)) ??
           STATUS_COLORS[texts.isExpiry === true ? 'expired' : statusOf(notification)],
       },
     ],

@@ -10,7 +10,7 @@ export interface DiscordConfig extends WebhookAddress {
   readonly content: string;
   readonly title: string;
   readonly message: string;
-  readonly color: string;
+  readonly color: string | undefined;
   /** `username` and `avatarUrl` are not templates. */
   readonly username: string;
   readonly avatarUrl: string;
@@ -43,7 +43,7 @@ export const discordSchema = kindSchema({
     content: settings.content ?? '',
     title: settings.title,
     message: settings.message,
-    color: settings.color ?? DEFAULT_COLOR,
+    color: settings.color,
     username: settings.username ?? '',
     avatarUrl: settings.avatar_url ?? '',
   }),

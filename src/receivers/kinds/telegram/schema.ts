@@ -45,7 +45,6 @@ export const telegramSchema = kindSchema({
   defaults: {
     message: '{{ template "telegram.default.message" . }}',
     parse_mode: 'HTML',
-    timeout: 0,
   },
   alwaysPrinted: ['timeout'],
   check: checkTelegram,
@@ -76,7 +75,7 @@ export const telegramSchema = kindSchema({
       message: settings.message,
       disableNotifications: settings.disable_notifications ?? false,
       parseMode: settings.parse_mode,
-      timeoutMs: Math.max(settings.timeout, 0),
+      timeoutMs: Math.max(settings.timeout ?? 0, 0),
     };
   },
 });
