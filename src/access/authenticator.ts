@@ -36,6 +36,12 @@ export class Authenticator {
     this.#sessions = sessions;
   }
 
+  /** The lowercase names of the headers in which the proxy identifies a user. */
+  get proxyHeaders(): readonly string[] {
+    const { userHeader, nameHeader, groupsHeader } = this.#proxy ?? {};
+    return [userHeader, nameHeader, groupsHeader].filter((name) => name !== undefined);
+  }
+
   authenticate(request: RequestHead): Authentication {
     const { authorization, cookie } = request.headers;
     const proxied = this.#fromProxy(request);

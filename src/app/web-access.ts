@@ -63,7 +63,7 @@ export function webAccess(app: Application, file: WebConfigFile, options: Option
         : undefined,
     routes: app.get(RouteTable),
     trusted: { own: originOf(options.externalUrl.href), others: new Set(options.webAllowOrigins) },
-    cors: new CorsPolicy(options, () => access.policy !== undefined),
+    cors: new CorsPolicy(options, () => access.policy?.authenticator),
     clock,
     rejections,
     logger: app.get(Logger).with({ component: 'web' }),

@@ -8,7 +8,9 @@ type CorsFlags = ConstructorParameters<typeof CorsPolicy>[0];
 
 function policyOf(flags: Partial<CorsFlags>, hasAccessControl = false): CorsPolicy {
   const defaults = { webAllowOrigins: [], webCorsOrigins: [], webCorsWildcard: true };
-  return new CorsPolicy({ ...defaults, ...flags }, () => hasAccessControl);
+  return new CorsPolicy({ ...defaults, ...flags }, () =>
+    hasAccessControl ? { proxyHeaders: ['remote-user'] } : undefined,
+  );
 }
 
 /** What a preflight allows: the origin, followed by `with credentials` if so, or `denied`. */
@@ -88,5 +90,10 @@ describe('--web.cors.origin', () => {
     ['GET', 'x-forwarded-user', 'denied'],
   ])('answers a preflight of %s with headers %s: %s', (method, headers, expected) => {
     expect(preflight(policyOf({ webCorsOrigins: ['.*'] }), KARMA, method, headers)).toBe(expected);
+  });
+
+  it('denies the header in which a proxy identifies the user', () => {
+    const policy = policyOf({ webCorsOrigins: ['.*'] }, true);
+    expect(preflight(policy, KARMA, 'GET', 'Remote-User')).toBe('denied');
   });
 });

@@ -6,11 +6,14 @@ import { V2_PREFIX } from './routes.ts';
 /** What a wildcard allows: the defaults of Alertmanager's CORS library, in addition to the CORS-safelisted headers. */
 const METHODS = new Set(['GET', 'POST', 'HEAD', 'OPTIONS']);
 const HEADERS = new Set(['accept', 'content-type', 'x-requested-with']);
-/** No page may set a proxy's headers: the CSRF check trusts `X-Forwarded-Host`, and access control `X-Forwarded-User`. */
+/** No page may set a proxy's headers: the CSRF check trusts `X-Forwarded-Host`, and access control its `proxyHeaders`. */
 const PROXY_HEADER_PREFIX = 'x-forwarded-';
 const VARY_PREFLIGHT = 'Origin, Access-Control-Request-Method, Access-Control-Request-Headers';
 
 type ResponseHeaders = Readonly<Record<string, string>>;
+
+/** Returns undefined without access control. */
+type CurrentAccess = () => { readonly proxyHeaders: readonly string[] } | undefined;
 
 export interface CorsRequest {
   readonly method?: string | undefined;
@@ -40,16 +43,16 @@ export class CorsPolicy {
   readonly #listed: readonly string[];
   readonly #patterns: readonly ((origin: string) => boolean)[];
   readonly #hasWildcard: boolean;
-  readonly #hasAccessControl: () => boolean;
+  readonly #access: CurrentAccess;
 
   constructor(
     flags: Pick<Flags, 'webAllowOrigins' | 'webCorsOrigins' | 'webCorsWildcard'>,
-    hasAccessControl: () => boolean,
+    access: CurrentAccess,
   ) {
     this.#listed = flags.webAllowOrigins;
     this.#patterns = flags.webCorsOrigins.map(compileOriginPattern);
     this.#hasWildcard = flags.webCorsWildcard && flags.webCorsOrigins.length === 0;
-    this.#hasAccessControl = hasAccessControl;
+    this.#access = access;
   }
 
   /** Whether a flag names or matches the origin, as opposed to a wildcard that covers it. */
@@ -79,9 +82,7 @@ export class CorsPolicy {
     const areHeadersAllowed = (requested ?? '')
       .split(',')
       .map((name) => name.trim().toLowerCase())
-      .every((name) =>
-        isConfigured ? !name.startsWith(PROXY_HEADER_PREFIX) : this.#isWildcardHeader(name),
-      );
+      .every((name) => (isConfigured ? !this.#isProxyHeader(name) : this.#isWildcardHeader(name)));
     if (Object.keys(allowed).length === 0 || !areHeadersAllowed) return { vary: VARY_PREFLIGHT };
     return {
       vary: VARY_PREFLIGHT,
@@ -89,6 +90,16 @@ export class CorsPolicy {
       'access-control-allow-methods': method,
       ...(requested === undefined ? {} : { 'access-control-allow-headers': requested }),
     };
+  }
+
+  #hasAccessControl(): boolean {
+    return this.#access() !== undefined;
+  }
+
+  #isProxyHeader(name: string): boolean {
+    return (
+      name.startsWith(PROXY_HEADER_PREFIX) || this.#access()?.proxyHeaders.includes(name) === true
+    );
   }
 
   #isWildcardHeader(name: string): boolean {
