@@ -82,6 +82,16 @@ describe('the member on call', () => {
     expect(lab.attempts).toHaveLength(3);
   });
 
+  it('never names one person as both the member and the previous one', async () => {
+    const lab = new EventLab(ON_CALL);
+    const server = await lab.start('a');
+    await lab.cluster.advance(MINUTE_MS);
+    lab.respond = ({ member }) => (member === 'carol' ? DOWN : undefined);
+    await lab.cover(server, 'carol', MINUTE_MS);
+    await lab.cluster.advance(5 * MINUTE_MS);
+    expect(lab.members).toEqual(['nobody > alice', 'carol > alice']);
+  });
+
   it('is sent once after an outage of days and a restart', async () => {
     const lab = new EventLab(ON_CALL, 'gossip', 7);
     lab.respond = () => DOWN;
