@@ -63,6 +63,28 @@ describe.each([
   });
 });
 
+describe('an unknown error of a message with a mention', () => {
+  const MENTION = '13800000000';
+  const each = caseOf('dingtalk', { message: TEMPLATE, at_mobiles: [MENTION] });
+  const error = { errcode: 777_777, errmsg: 'new' };
+
+  it('keeps the mention if it ends soon', async () => {
+    let count = 0;
+    const { lab, requests } = labOf(each, error, () => ++count <= 3);
+    await lab.notify(alerts(1, lab.clock.now()));
+    expect(requests.map(({ body }) => body.includes(MENTION))).toEqual([true, true, true, true]);
+  });
+
+  it('omits the mention in the next flush', async () => {
+    const { lab } = labOf(each, error, (body) => body.includes(MENTION));
+    const firing = alerts(1, lab.clock.now());
+    await lab.notify(firing, { forMs: FLUSH_MS + 10_000 });
+    expect(lab.service.shown).toEqual([]);
+    await lab.notify(firing);
+    expect(lab.service.shown).toMatchObject([{ text: expect.stringContaining(NAME) }]);
+  });
+});
+
 it.each([
   ['dingtalk', { errcode: 660026, errmsg: '' }],
   ['dingtalk', { errcode: 777_777, errmsg: 'sending too many messages per minute' }],
