@@ -40,6 +40,7 @@ describe('a range', () => {
     ['days_of_month', '-1:-3', 'end day -3 is always before start day -1'],
     ['days_of_month', 'x', 'strconv.Atoi: parsing "x": invalid syntax'],
     ['months', 'jan', 'jan is not a valid month'],
+    ['months', '13:2', 'end month 2 is before start month 13'],
     ['years', '2024:2020', 'end year 2020 is before start year 2024'],
   ])('of %s cannot be %s', (field, text, message) => {
     expect(() => PARSERS[field](text)).toThrow(message);

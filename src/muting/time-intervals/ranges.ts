@@ -80,16 +80,19 @@ export function parseDaysOfMonth(text: string): InclusiveRange {
 }
 
 /**
- * Parses `january`, `1`, `january:march`, or `november:february`, which wraps around. Numbers may be outside 1 to 12.
- * Throws `bad_range`.
+ * Parses `january`, `1`, `january:march`, or `november:february`, which wraps around. Only in other ranges may
+ * numbers be outside 1 to 12. Throws `bad_range`.
  */
 export function parseMonths(text: string): InclusiveRange {
-  return parseRange(text, (member) => {
+  const range = parseRange(text, (member) => {
     const month = MONTHS.findIndex((name) => name === member);
     if (month > 0) return month;
     if (!isInteger(member)) throw bad(`${member} is not a valid month`);
     return Number(member);
   });
+  if (range.begin > range.end && (range.begin > 12 || range.end < 1))
+    throw bad(`end month ${range.end} is before start month ${range.begin}`);
+  return range;
 }
 
 /** Parses `2024` or `2024:2026`. Throws `bad_range`. */

@@ -17,7 +17,8 @@ const intervalDocs: SectionDocs = {
     weekdays: 'For example `saturday`, `monday:friday` or `friday:monday`.',
     days_of_month:
       'For example `1` or `1:15`. Negative days count from the end: `-3:-1` is the last three days.',
-    months: 'For example `january`, `1`, `may:august` or `november:february`.',
+    months:
+      'For example `january`, `1` or `may:august`. A range such as `november:february` wraps around, which Alertmanager 0.35 rejects.',
     years: 'For example `2026` or `2026:2028`.',
     location: {
       text: 'Time zone, such as `Europe/Berlin`, or `Local` (from `TZ` or `/etc/localtime`).',
