@@ -31,10 +31,10 @@ export function groupMembers({ alerts, plan }: Evidence, alert: AlertHistory): A
  */
 export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval[] {
   const { posts, contract } = evidence;
-  const expiries = groupMembers(evidence, alert).flatMap(({ id, firing }) =>
+  const expiries = groupMembers(evidence, alert).flatMap(({ id }) =>
     posts
-      .filter((each) => each.id === id && each.firing)
-      .filter(({ endsAtMs }) => firing.certainly.some(([, toMs]) => toMs === endsAtMs))
+      .filter((each) => each.id === id && each.acceptedMs !== undefined)
+      .filter((post, i, own) => post.firing && post.endsAtMs < (own[i + 1]?.sentMs ?? Infinity))
       .map((post): Interval => [
         post.endsAtMs,
         evidence.conditions.expiryMs(post) + contract.boundMs,
