@@ -41,10 +41,15 @@ export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval
       ]),
   );
   // From a clock that is ahead, a resolution is a firing alert that ends soon, until it is resent.
-  const postdated = groupMembers(evidence, alert).flatMap(({ id }): Interval[] => {
-    const last = posts.findLast((each) => each.id === id);
-    return last?.firing === false && last.endsAtMs > last.sentMs ? [[last.endsAtMs, Infinity]] : [];
-  });
+  const postdated = groupMembers(evidence, alert).flatMap(({ id }) =>
+    posts
+      .filter((each) => each.id === id)
+      .flatMap(({ firing, sentMs, endsAtMs }, i, own): Interval[] =>
+        !firing && sentMs < endsAtMs && own[i + 1]?.firing !== false
+          ? [[endsAtMs, own[i + 1]?.sentMs ?? Infinity]]
+          : [],
+      ),
+  );
   const mutes: Interval[] = [];
   for (const mute of alert.muted.possibly) {
     const gaps = mutes.map(([, toMs]): Interval => [toMs, toMs + contract.boundMs]);
