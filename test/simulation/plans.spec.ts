@@ -46,10 +46,10 @@ describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'alert-fires-again-just-before-its-peers-flush': 'duplicate',
     'backdated-alert-joins-a-postponed-flush': 'early escalation',
+    'follower-continues-an-incident-whose-resolution-fails': 'swallowed page',
     'follower-pages-a-short-firing-and-reboots': 'lost',
     'group-between-flushes-misses-a-turn': 'late',
     'held-alert-is-resent-to-an-empty-replica': 'duplicate',
-    'restart-holds-the-end-of-a-muted-group': 'lost',
     'resumed-replica-takes-a-turn-without-a-waiting-group': 'late',
     'route-edit-during-a-hold': 'early escalation',
     'slow-digest-is-missing-from-the-timeline': 'timeline denies a delivery',
