@@ -34,7 +34,10 @@ export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval
   const expiries = groupMembers(evidence, alert).flatMap(({ id }) =>
     posts
       .filter((each) => each.id === id && each.acceptedMs !== undefined)
-      .filter((post, i, own) => post.firing && post.endsAtMs < (own[i + 1]?.sentMs ?? Infinity))
+      .filter((post, i, all) => {
+        const next = all.find((each, j) => j > i && each.senderName === post.senderName);
+        return post.firing && post.endsAtMs < (next?.sentMs ?? Infinity);
+      })
       .map((post): Interval => [
         post.endsAtMs,
         evidence.conditions.expiryMs(post) + contract.boundMs,
