@@ -391,17 +391,21 @@ describe('in a cluster', () => {
     expect(await handled).toMatchObject({ integrations: [{ kind: 'sent' }] });
   });
 
-  it('postpones a superseded flush without reporting a failure', async () => {
-    const superseded = new AbortController();
-    const handled = lab
-      .pipeline([integration()], {}, lab.position(15))
-      .handle({ ...lab.flush(lab.firing('1')), superseded: superseded.signal });
-    await lab.clock.advance(SECOND);
-    superseded.abort();
-    const { success, integrations, obligations } = await handled;
-    expect([success, owedFor('undelivered', obligations).length]).toEqual([false, 1]);
-    expect(integrations).toMatchObject([{ kind: 'skipped', reason: 'first notification' }]);
-  });
+  it.each(['before', 'during'])(
+    'postpones a flush that is superseded %s its wait, without a failure',
+    async (when) => {
+      const superseded = new AbortController();
+      if (when === 'before') superseded.abort();
+      const handled = lab
+        .pipeline([integration()], {}, lab.position(15))
+        .handle({ ...lab.flush(lab.firing('1')), superseded: superseded.signal });
+      await lab.clock.advance(SECOND);
+      superseded.abort();
+      const { success, integrations, obligations } = await handled;
+      expect([success, owedFor('undelivered', obligations).length]).toEqual([false, 1]);
+      expect(integrations).toMatchObject([{ kind: 'skipped', reason: 'first notification' }]);
+    },
+  );
 
   it('ends the peer wait at a handover, even if an incident is open', async () => {
     const handedOver = new AbortController();
