@@ -33,9 +33,13 @@ export function mutedExpiries(evidence: Evidence, alert: AlertHistory): Interval
   const { posts, contract } = evidence;
   const expiries = groupMembers(evidence, alert).flatMap(({ id }) =>
     posts
-      .filter((each) => each.id === id && each.acceptedMs !== undefined)
+      .filter((each) => each.id === id)
       .filter((post, i, all) => {
-        const next = all.find((each, j) => j > i && each.senderName === post.senderName);
+        // A post without a response may or may not have been stored.
+        const next = all.find(
+          (each, j) =>
+            j > i && each.senderName === post.senderName && each.acceptedMs !== undefined,
+        );
         return post.firing && post.endsAtMs < (next?.sentMs ?? Infinity);
       })
       .map((post): Interval => [
