@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import bcrypt from 'bcryptjs';
@@ -76,9 +76,9 @@ it(
     const storage = pair.storage('edited');
     const first = await pair.start(tocsinProgram());
     const second = await pair.start(tocsinProgram(), { storage });
-    // No API shows the key.
-    const hasKey = (): boolean =>
-      readFileSync(join(storage, 'tocsin/state.db')).includes('cluster-key');
+    // No API shows the key. The first commit creates the file, and readiness does not wait for it.
+    const file = join(storage, 'tocsin/state.db');
+    const hasKey = (): boolean => existsSync(file) && readFileSync(file).includes('cluster-key');
     await eventually(hasKey, 'the stored cluster key', WAIT_MS);
     await pair.stop(second);
 
