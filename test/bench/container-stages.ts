@@ -14,6 +14,7 @@ import { residentBytes } from './proc.ts';
 import { clusterTimings, meanCpuSeconds, untilJoined } from './replicas.ts';
 import type { Row } from './rows.ts';
 import {
+  byRow,
   MIB,
   post,
   QUIET,
@@ -38,8 +39,6 @@ const TAIL_MS = 35_000;
 const READY_POLL_MS = 500;
 
 export const CONTAINER_ROWS: readonly Row[] = [
-  row('ingest', 'newPerSecond', 'new alerts', '/s', 0),
-  row('ingest', 'resentPerSecond', 'resent alerts', '/s', 0),
   row('ingest', 'newCpu', 'CPU per 20,000 new alerts', 's', 2),
   row('ingest', 'resentCpu', 'CPU per 20,000 resent alerts', 's', 2),
   row('join', 'cpu', 'join and three resends, CPU of the new replica', 's', 1),
@@ -54,20 +53,15 @@ function row(name: string, measure: string, title: string, unit: string, digits:
 
 export const containerIngest: Stage = {
   id: 'container.ingest',
+  isSideBySide: true,
   run: async (context) => {
     using cleanup = new DisposableStack();
     return await withServer(context, inContainer(cleanup), async (server) => {
-      await settled(server);
       const alerts = benchAlerts(0, ALERTS);
-      const first = await post(server, alerts);
-      const again = await resend(server, ALERTS);
+      const newCpu = await post(context, server, alerts);
+      const resentCpu = await resend(context, server, ALERTS);
       await expectAlertsInParts(server, alerts);
-      return {
-        'container.ingest.newPerSecond': ALERTS / first.seconds,
-        'container.ingest.resentPerSecond': ALERTS / again.seconds,
-        'container.ingest.newCpu': first.cpu,
-        'container.ingest.resentCpu': again.cpu,
-      };
+      return byRow('container.ingest', { newCpu, resentCpu });
     });
   },
 };

@@ -2,9 +2,8 @@ import { batches, benchAlerts } from './alerts.ts';
 import type { BenchAlert } from './alerts.ts';
 import { expectAlerts, expectEqual } from './checks.ts';
 import type { Row } from './rows.ts';
-import { CONNECTIONS, QUIET, settled, withServer } from './stages.ts';
+import { post, pourInStep, QUIET, withServer } from './stages.ts';
 import type { Stage, StageContext } from './stages.ts';
-import { pour } from './wire.ts';
 
 const WARM_UP = 10_000;
 /** Enough alerts to take several seconds, so that the measurement includes the once-a-second writes. */
@@ -15,11 +14,11 @@ const MANY = 2_000;
 /** The rows of the stage `routes`. */
 export const ROUTES_ROWS: readonly Row[] = [
   {
-    id: 'routedPerSecond',
+    id: 'routedCpu',
     stage: 'routes',
-    title: 'New alerts, 200 regular expression routes',
-    unit: '/s',
-    digits: 0,
+    title: '100,000 new alerts, 200 regular expression routes: CPU',
+    unit: 's',
+    digits: 1,
   },
   {
     id: 'routesGrowth',
@@ -58,35 +57,25 @@ function ofServices(alerts: readonly BenchAlert[]): BenchAlert[] {
   }));
 }
 
-interface Cost {
-  readonly seconds: number;
-  readonly cpu: number;
-}
-
-function costWith(context: StageContext, count: number): Promise<Cost> {
+function cpuWith(context: StageContext, count: number): Promise<number> {
   return withServer(context, { ...QUIET, routes: regexRoutes(count) }, async (server) => {
     const alerts = ofServices(benchAlerts(0, WARM_UP + MEASURED));
-    await pour(server.port, batches(alerts.slice(0, WARM_UP)), CONNECTIONS);
-    await settled(server);
-    const before = server.cpuSeconds();
-    const took = await pour(server.port, batches(alerts.slice(WARM_UP)), CONNECTIONS);
-    await settled(server);
-    const cost = { seconds: took / 1000, cpu: server.cpuSeconds() - before };
+    await pourInStep(context, server, batches(alerts.slice(0, WARM_UP)));
+    const cpu = await post(context, server, alerts.slice(WARM_UP));
     await expectAlerts(server, alerts);
     expectEqual('notifications before group_wait', context.sink.arrivals.length, 0);
-    return cost;
+    return cpu;
   });
 }
 
 /** Measures the effect of regular expression routes on ingestion. */
 export const routing: Stage = {
   id: 'routes',
+  isSideBySide: true,
   run: async (context) => {
-    const few = await costWith(context, FEW);
-    const routedPerSecond = MEASURED / few.seconds;
+    const routedCpu = await cpuWith(context, FEW);
     // Alertmanager evaluates every route, so this would take minutes.
-    if (context.program.name === 'alertmanager') return { routedPerSecond };
-    const many = await costWith(context, MANY);
-    return { routedPerSecond, routesGrowth: many.cpu / few.cpu };
+    if (context.program.name === 'alertmanager') return { routedCpu };
+    return { routedCpu, routesGrowth: (await cpuWith(context, MANY)) / routedCpu };
   },
 };

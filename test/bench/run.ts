@@ -1,8 +1,10 @@
 // Compares Tocsin with the real Alertmanager: see docs/internals/benchmarks.md.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { messageOf } from '../../src/base/errors.ts';
 import { alertmanagerProgram, tocsinProgram } from '../support/servers.ts';
 import type { ServerProgram } from '../support/servers.ts';
+import { Barrier } from './barrier.ts';
 import { expectAtMost } from './checks.ts';
 import { FastSink } from './fast-sink.ts';
 import { benchOptions, USAGE } from './options.ts';
@@ -11,6 +13,7 @@ import { pinSelf } from './proc.ts';
 import { reportTable, rowList } from './report.ts';
 import type { Results } from './report.ts';
 import { allStages } from './all-stages.ts';
+import type { Figures, Stage } from './stages.ts';
 
 const LOAD_CORE = 1;
 /** What src/cli/launcher.sh passes to Node.js for the server. */
@@ -40,7 +43,6 @@ function program(name: ServerName, options: BenchOptions): ServerProgram {
 async function measure(
   options: BenchOptions,
 ): Promise<{ readonly results: Results; readonly invalid: string[] }> {
-  const sink = await FastSink.start();
   const programs = new Map(options.servers.map((name) => [name, program(name, options)]));
   const results = {
     tocsin: {} as Record<string, number[]>,
@@ -50,28 +52,39 @@ async function measure(
   const stages = allStages(options.overloads);
   const invalid: string[] = [];
   for (let round = 0; round < options.rounds; round++) {
-    const order = round % 2 === 0 ? options.servers : [...options.servers].reverse();
+    const order = round % 2 === 0 ? [...programs] : [...programs].reverse();
     for (const stage of stages.filter(({ id }) => options.stages.includes(id))) {
-      for (const name of order) {
-        const server = programs.get(name);
-        if (server === undefined) continue;
-        try {
-          const figures = await stage.run({ program: server, sink });
-          for (const [row, value] of Object.entries(figures))
-            (results[name][row] ??= []).push(value);
-          progress(`round ${round + 1} ${stage.id} ${name}: ${shown(figures)}`);
-          if (name === 'tocsin') expectAtMost(figures, stage.limits ?? {});
-        } catch (error) {
-          const message = `round ${round + 1} ${stage.id} ${name}: ${error instanceof Error ? error.message : String(error)}`;
-          invalid.push(message);
-          progress(`INVALID ${message}`);
-        }
+      for (const together of stage.isSideBySide ? [order] : order.map((each) => [each])) {
+        const barrier = new Barrier(together.length);
+        const runs = together.map(async ([name, server]) => {
+          const title = `round ${round + 1} ${stage.id} ${name}`;
+          try {
+            const figures = await runStage(stage, server, barrier);
+            for (const [row, value] of Object.entries(figures))
+              (results[name][row] ??= []).push(value);
+            progress(`${title}: ${shown(figures)}`);
+            if (name === 'tocsin') expectAtMost(figures, stage.limits ?? {});
+          } catch (error) {
+            invalid.push(`${title}: ${messageOf(error)}`);
+            progress(`INVALID ${title}: ${messageOf(error)}`);
+          }
+        });
+        await Promise.all(runs);
       }
     }
   }
   for (const stage of stages) await stage.close?.();
-  sink.close();
   return { results, invalid };
+}
+
+async function runStage(stage: Stage, server: ServerProgram, barrier: Barrier): Promise<Figures> {
+  const sink = await FastSink.start();
+  try {
+    return await stage.run({ program: server, sink, inStep: () => barrier.arrive() });
+  } finally {
+    barrier.leave();
+    sink.close();
+  }
 }
 
 function shown(figures: Readonly<Record<string, number>>): string {
@@ -106,7 +119,7 @@ async function main(): Promise<number> {
     // Fail early, because a run takes minutes.
     if (options.out.endsWith('.md')) withTable(options.out, '');
   } catch (error) {
-    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n${USAGE}\n`);
+    process.stderr.write(`${messageOf(error)}\n${USAGE}\n`);
     return 2;
   }
   if (options.shouldList) {
