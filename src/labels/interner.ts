@@ -43,28 +43,40 @@ export class LabelInterner {
    * absent and are dropped.
    */
   intern(record: Readonly<Record<string, string>>): LabelSet {
-    const unsorted = Object.values(record);
-    if (unsorted.includes('')) return this.intern(withoutEmpty(record));
-    const { shape, values } = this.#labelShapes.arranged(Object.keys(record), unsorted);
-    const hash = hashValues(shape.hash, values);
-    const first = this.#sets.get(hash);
-    const known = findInChain(first, shape, values);
-    if (known !== undefined) return this.#markUsed(known);
-    const added = this.#markUsed(new LabelSet(shape, this.#share(values), hash));
-    added.next = first;
-    this.#sets.set(hash, added);
-    this.#size++;
-    return added;
+    return this.#lookUp(record, this.#add);
   }
 
   /** Like `intern`, but never adds a set. */
   find(record: Readonly<Record<string, string>>): LabelSet | undefined {
-    const unsorted = Object.values(record);
-    if (unsorted.includes('')) return this.find(withoutEmpty(record));
-    const { shape, values } = this.#labelShapes.arranged(Object.keys(record), unsorted);
-    const known = findInChain(this.#sets.get(hashValues(shape.hash, values)), shape, values);
-    return known && this.#markUsed(known);
+    return this.#lookUp(record, () => undefined);
   }
+
+  /** Like `intern`, but asks `canAdd` before it adds a set. */
+  internIf(record: Readonly<Record<string, string>>, canAdd: () => boolean): LabelSet | undefined {
+    return this.#lookUp(record, (shape, values, hash) =>
+      canAdd() ? this.#add(shape, values, hash) : undefined,
+    );
+  }
+
+  #lookUp<T>(
+    record: Readonly<Record<string, string>>,
+    onMissing: (shape: Shape, values: string[], hash: number) => T,
+  ): LabelSet | T {
+    const unsorted = Object.values(record);
+    if (unsorted.includes('')) return this.#lookUp(withoutEmpty(record), onMissing);
+    const { shape, values } = this.#labelShapes.arranged(Object.keys(record), unsorted);
+    const hash = hashValues(shape.hash, values);
+    const known = findInChain(this.#sets.get(hash), shape, values);
+    return known === undefined ? onMissing(shape, values, hash) : this.#markUsed(known);
+  }
+
+  readonly #add = (shape: Shape, values: string[], hash: number): LabelSet => {
+    const added = this.#markUsed(new LabelSet(shape, this.#share(values), hash));
+    added.next = this.#sets.get(hash);
+    this.#sets.set(hash, added);
+    this.#size++;
+    return added;
+  };
 
   #markUsed(set: LabelSet): LabelSet {
     set.lastUsedSweep = this.#sweeps;
