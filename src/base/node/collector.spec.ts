@@ -31,15 +31,18 @@ it('grows the young generation under load, up to a limit', () => {
   expect(mebibytes).toBeLessThanOrEqual(8);
 });
 
-/** Retains objects as a restore does, and prints by how much the young generation grew, and whether V8's flags changed. */
+/** Starts and retains objects as a server does, and prints by how much the young generation grew, and whether V8's flags changed. */
 const RESTORE_PROGRAM = `
 import { cachedDataVersionTag, getHeapSpaceStatistics } from 'node:v8';
-import { heapPolicy, withFixedYoungGeneration } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
+import { heapPolicy, pauseOptimizers, withFixedYoungGeneration } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
 const youngBytes = () => {
   const young = getHeapSpaceStatistics().find((each) => each.space_name === 'new_space');
   return young.space_used_size + young.space_available_size;
 };
 const tag = cachedDataVersionTag();
+const resume = pauseOptimizers('');
+const wasPaused = tag !== cachedDataVersionTag();
+resume();
 const held = [];
 let growth;
 await withFixedYoungGeneration(async () => {
@@ -47,16 +50,16 @@ await withFixedYoungGeneration(async () => {
   for (let i = 0; i < 1e6; i++) held.push({ i, times: [i, i + 0.5] });
   growth = youngBytes() / before;
 }, heapPolicy(undefined, ''));
-console.log(JSON.stringify({ growth, hasSameFlags: tag === cachedDataVersionTag() }));
+console.log(JSON.stringify({ growth, wasPaused, hasSameFlags: tag === cachedDataVersionTag() }));
 `;
 
-it('does not grow the young generation during a restore, and keeps the code cache valid', () => {
+it('does not grow the young generation during a restore, and restores the flags of the code cache after startup', () => {
   // During incremental marking, V8 allocates beyond the young generation's size for a while.
   const args = ['--no-incremental-marking', '--input-type=module', '--eval', RESTORE_PROGRAM];
   const output = execFileSync(process.execPath, args, { encoding: 'utf8' });
-  const { growth, hasSameFlags } = JSON.parse(output) as Record<string, unknown>;
+  const { growth, ...flags } = JSON.parse(output) as Record<string, unknown>;
   expect(growth).toBeLessThan(1.5);
-  expect(hasSameFlags).toBe(true);
+  expect(flags).toEqual({ wasPaused: true, hasSameFlags: true });
 });
 
 /** Runs the file `program.cjs` of the working directory as a server does, and prints whether its code was cached. */
