@@ -73,6 +73,17 @@ describe('readYamlDirectory', () => {
     await expect(read()).rejects.toThrow(message);
   });
 
+  it('rejects an oversized file without reading it', async () => {
+    write({ 'a.yml': 'a'.repeat(304) });
+    const options = { read: () => Promise.reject(new Error('the file was read')) };
+    await expect(read(options)).rejects.toThrow(/a\.yml: file too large: expected at most 100 /);
+  });
+
+  it('limits characters, not bytes', async () => {
+    write({ 'a.yml': `\ufeff${'警'.repeat(100)}` });
+    expect(await read()).toEqual([`a.yml=${'警'.repeat(100)}`]);
+  });
+
   it('reads a ConfigMap whose visible symlinks are not updated yet', async () => {
     publish('..1', { 'new.yml': '1' });
     symlinkSync('..data/removed.yml', join(root, 'removed.yml'));

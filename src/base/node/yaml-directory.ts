@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { decodeText } from '../encoding/decode-text.ts';
 import { CodedError } from '../errors.ts';
+import { checkTextFileSize } from './text-file.ts';
 
 /** Excludes hidden files and other suffixes, such as an editor's `.#db.yml`, `db.yml~` and `db.yml.bak`. */
 const YAML_FILE = /^[^.].*\.ya?ml$/is;
@@ -87,6 +88,7 @@ async function readFiles(
   // One at a time, because each hung read occupies a thread of Node's pool.
   for (const [name, path] of listing) {
     const file = join(directory, name);
+    await checkTextFileSize(path, maxLength);
     const text = decodeText(await read(path), file);
     length += text.length;
     if (length > maxLength)

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { readTextFile, rereadTextFile } from '../../base/node/text-file.ts';
+import { checkTextFileSize, readTextFile, rereadTextFile } from '../../base/node/text-file.ts';
 import { readYamlDirectory } from '../../base/node/yaml-directory.ts';
 import { MAX_DOCUMENT_LENGTH } from '../../base/yaml/document.ts';
 import type { ExtensionsText } from './texts.ts';
@@ -10,14 +10,21 @@ export async function readExtensions(
   path: string,
   readFile: (path: string) => Promise<string> = readTextFile,
 ): Promise<ExtensionsText> {
-  if (!(await isDirectory(path))) return { file: path, text: await readFile(path) };
+  if (!(await isDirectory(path))) {
+    await checkTextFileSize(path, MAX_DOCUMENT_LENGTH);
+    return { file: path, text: await readFile(path) };
+  }
   const files = await readYamlDirectory(path, { maxLength: MAX_DOCUMENT_LENGTH });
   return { directory: path, files };
 }
 
 /** The current `combinedText`. Undefined if the path cannot be read again. */
 export async function rereadExtensions(path: string): Promise<string | undefined> {
-  if (!(await isDirectory(path))) return rereadTextFile(path);
+  if (!(await isDirectory(path)))
+    return checkTextFileSize(path, MAX_DOCUMENT_LENGTH).then(
+      () => rereadTextFile(path),
+      () => undefined,
+    );
   return readExtensions(path).then(combinedText, () => undefined);
 }
 
