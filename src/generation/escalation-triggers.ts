@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { TimeSlices } from '../base/time-slices.ts';
 import { WatchedClock } from '../base/time/watched-clock.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
@@ -16,16 +17,20 @@ export class EscalationTriggers {
     acknowledgements: Acknowledgements,
     connection: ClusterConnection,
     clock: WatchedClock,
+    slices: TimeSlices,
   ) {
-    let isPending = false;
-    // Deferred, so that a batch of records from a peer causes one evaluation.
-    const onResponse = (): void => {
-      if (isPending || router.escalator === undefined) return;
-      isPending = true;
-      clock.after(0, () => {
-        isPending = false;
-        router.escalator?.incidents.onResponse();
-      });
+    const changed = new Set<string>();
+    const evaluate = (): void => {
+      const steps = router.escalator?.incidents.onResponse([...changed]);
+      changed.clear();
+      // A reload ends these steps early, and evaluates every incident itself.
+      if (steps !== undefined) void slices.run(steps);
+    };
+    const onResponse = (alerts: readonly string[]): void => {
+      if (router.escalator === undefined) return;
+      // Deferred, so that a batch of records from a peer causes one evaluation.
+      if (changed.size === 0) clock.after(0, evaluate);
+      for (const fingerprint of alerts) changed.add(fingerprint);
     };
     acknowledgements.onNewVersion(onResponse);
     requests.onChange(onResponse);

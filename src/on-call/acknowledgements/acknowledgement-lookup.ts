@@ -11,6 +11,9 @@ import { AcknowledgementIndex } from './acknowledgement-index.ts';
 import { covers, isOfFiring } from './coverage.ts';
 import { LocalViews } from './local-views.ts';
 
+/** `alerts` has the fingerprints that the new or the previous version names, possibly repeated. */
+type VersionListener = (alerts: readonly string[]) => void;
+
 /**
  * Finds acknowledgements by ID or by alert, with their times corrected to this replica's clock. `Acknowledgements` owns
  * the records, and reports each change through the protected methods.
@@ -19,7 +22,7 @@ export abstract class AcknowledgementLookup {
   readonly #localViews: LocalViews;
   readonly #byAlert = new AcknowledgementIndex();
   #version = 0;
-  readonly #versionListeners: (() => void)[] = [];
+  readonly #versionListeners: VersionListener[] = [];
 
   constructor(clocks: PeerClocks | undefined) {
     this.#localViews = new LocalViews(clocks);
@@ -39,7 +42,7 @@ export abstract class AcknowledgementLookup {
   }
 
   /** Calls `listener` when any replica has added or changed a record, or its times may have moved. */
-  onNewVersion(listener: () => void): void {
+  onNewVersion(listener: VersionListener): void {
     this.#versionListeners.push(listener);
   }
 
@@ -119,8 +122,10 @@ export abstract class AcknowledgementLookup {
   }
 
   #updateLocalView(record: Acknowledgement, nowMs: number): void {
+    const previous = this.#localViews.get(record.id);
     this.#localViews.update(record, nowMs);
-    for (const listener of this.#versionListeners) listener();
+    const alerts = namedAlerts(record).concat(previous ? namedAlerts(previous) : []);
+    for (const listener of this.#versionListeners) listener(alerts);
   }
 
   #unindexAlerts(record: Acknowledgement): void {

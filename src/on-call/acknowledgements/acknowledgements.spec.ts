@@ -80,6 +80,19 @@ describe('an acknowledgement', () => {
     expect(has('1')).toBe(false);
   });
 
+  it('reports the alert that a new version no longer names', async () => {
+    const [own, peer, withdrawn] = [new Replica(), new Replica(), alert('2')];
+    await peer.all.add({ ...ANN, alerts: [alert('1'), withdrawn] }, clock.now());
+    own.mergeFrom(peer);
+    const id = own.all.of(withdrawn, clock.now())?.id ?? '';
+    await peer.all.withdrawAlert(id, withdrawn, clock.now());
+    const reported: string[] = [];
+    own.all.onNewVersion((alerts) => reported.push(...alerts));
+    for (const record of peer.all.records())
+      if (record.id === id) own.all.merge(record, clock.now());
+    expect(reported).toContain(withdrawn.labels.fingerprint);
+  });
+
   it('does not cover an alert that resolved and fires again', async () => {
     const replica = new Replica();
     await replica.all.add({ ...ANN, forMs: 0, alerts: [alert('1')] }, clock.now());

@@ -27,7 +27,7 @@ export interface ReassignedAlert extends Pick<Reassignment, 'isHome'> {
 @Injectable()
 export class EscalationRequests {
   readonly #records: RecordCollection<EscalationRequest>;
-  #listener: (() => void) | undefined;
+  #listener: ((alerts: readonly string[]) => void) | undefined;
   #revision = 0;
 
   constructor(
@@ -37,8 +37,8 @@ export class EscalationRequests {
     private readonly clock: Clock,
   ) {
     this.#records = records.collection(ESCALATION_REQUEST_KIND);
-    this.#records.onMerge(() => this.#notify());
-    reassignments.onChange(() => this.#notify());
+    this.#records.onMerge((request) => this.#notify([request]));
+    reassignments.onChange((changed) => this.#notify(changed));
   }
 
   /** Increases when any replica has saved a request or a reassignment. */
@@ -50,8 +50,8 @@ export class EscalationRequests {
     return this.#records.size === 0;
   }
 
-  /** Calls `listener` when `revision` increases. */
-  onChange(listener: () => void): void {
+  /** Calls `listener` with the fingerprints of the affected alerts when `revision` increases. */
+  onChange(listener: (alerts: readonly string[]) => void): void {
     this.#listener = listener;
   }
 
@@ -103,7 +103,7 @@ export class EscalationRequests {
       return { ...this.#fieldsOf(alert, nowMs, previousMs), step, ...details };
     });
     await this.#records.save(requests, nowMs);
-    this.#notify();
+    this.#notify(requests);
   }
 
   /** Also cancels the alerts' earlier requests. */
@@ -143,8 +143,8 @@ export class EscalationRequests {
     return this.reassignments.currentOf(alert)?.atMs ?? 0;
   }
 
-  #notify(): void {
+  #notify(changed: readonly Pick<EscalationRequest, 'fingerprint'>[]): void {
     this.#revision++;
-    this.#listener?.();
+    this.#listener?.(changed.map(({ fingerprint }) => fingerprint));
   }
 }

@@ -9,27 +9,37 @@ import { textBytes } from '../../base/memory/heap-shares.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
-import type { LabelSet } from '../../labels/label-set.ts';
+import { type LabelSet, lowHalfOf } from '../../labels/label-set.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { StoredAlerts } from './incident-ends.ts';
-import { type Reassignment, REASSIGNMENT_KIND, reassignmentKey } from './reassignment-kind.ts';
+import { type Reassignment, REASSIGNMENT_KIND } from './reassignment-kind.ts';
 
 /** Estimated heap space of a record without its note. */
 const RECORD_BYTES = 700;
 const NONE: readonly Reassignment[] = [];
 
+/** Avoids formatting fingerprints: one evaluation looks up each alert of its incident dozens of times. */
+interface Index {
+  readonly size: number;
+  /** By the lower half of the fingerprint. */
+  readonly candidates: ReadonlyMap<number, readonly Reassignment[]>;
+  /** The results of `naming`. */
+  readonly byAlert: WeakMap<LabelSet, readonly Reassignment[]>;
+}
+
+type Listener = (records: readonly Reassignment[]) => void;
 type NewReassignment = Omit<Reassignment, 'changedAtMs' | 'clockId'>;
 
 /** The replicated reassignments, which decide whose chain pages for an alert. Outlives reloads. */
 @Injectable()
 export class Reassignments {
   readonly #records: RecordCollection<Reassignment>;
-  readonly #listeners: (() => void)[] = [];
-  readonly #localListeners: ((records: readonly Reassignment[]) => void)[] = [];
+  readonly #listeners: Listener[] = [];
+  readonly #localListeners: Listener[] = [];
   /** When this process first read each record, on the monotonic clock. */
   readonly #firstSeenMs = new WeakMap<Reassignment, number>();
-  /** The keys by fingerprint. Records are restored and expire without an event, which changes the size. */
-  #index: { readonly keys: ReadonlyMap<string, string[]>; readonly size: number } | undefined;
+  /** Records are restored and expire without an event, which changes the size. */
+  #index: Index | undefined;
 
   constructor(
     records: Records,
@@ -43,7 +53,7 @@ export class Reassignments {
       isEnded: ({ fingerprint }) => !stored.mayHave(fingerprint),
       bytesOf: ({ note }) => RECORD_BYTES + textBytes(note),
     });
-    this.#records.onMerge(() => this.#notify());
+    this.#records.onMerge((record) => this.#notify([record]));
   }
 
   get isEmpty(): boolean {
@@ -55,22 +65,28 @@ export class Reassignments {
   }
 
   /** Calls `listener` when any replica has reassigned or returned an alert. */
-  onChange(listener: () => void): void {
+  onChange(listener: Listener): void {
     this.#listeners.push(listener);
   }
 
   /** Calls `listener` with the records that this replica has changed in one action. */
-  onLocalChange(listener: (records: readonly Reassignment[]) => void): void {
+  onLocalChange(listener: Listener): void {
     this.#localListeners.push(listener);
   }
 
   /** The last record for each of the alert's targets, including those of earlier firings. Oldest first. */
   naming(labels: LabelSet): readonly Reassignment[] {
-    const keys = this.isEmpty ? undefined : this.#keys.get(labels.fingerprint);
-    if (keys === undefined) return NONE;
-    return keys
-      .flatMap((key) => this.#records.get(key) ?? [])
+    if (this.isEmpty) return NONE;
+    const index = this.#currentIndex();
+    const candidates = index.candidates.get(labels.fingerprintLow);
+    if (candidates === undefined) return NONE;
+    const known = index.byAlert.get(labels);
+    if (known !== undefined) return known;
+    const found = candidates
+      .filter(({ fingerprint }) => fingerprint === labels.fingerprint)
       .sort((a, b) => a.atMs - b.atMs || compareBytewise(a.target, b.target));
+    index.byAlert.set(labels, found);
+    return found;
   }
 
   /** Like `naming`, for the alert's current firing. */
@@ -118,7 +134,7 @@ export class Reassignments {
   async save(records: readonly NewReassignment[]): Promise<void> {
     const changed = this.#stamped(records);
     const saved = this.#records.save(changed, this.clock.now());
-    this.#notify(changed);
+    this.#notifyLocal(changed);
     await saved;
   }
 
@@ -133,7 +149,7 @@ export class Reassignments {
       })),
     );
     for (const each of changed) this.#records.put(each, this.clock.now());
-    this.#notify(changed);
+    this.#notifyLocal(changed);
   }
 
   /** By this replica's clock, like the firings that it is compared with. */
@@ -147,19 +163,20 @@ export class Reassignments {
     return records.map((each) => ({ ...each, changedAtMs, clockId }));
   }
 
-  get #keys(): ReadonlyMap<string, readonly string[]> {
+  #currentIndex(): Index {
     const { size } = this.#records;
-    if (this.#index?.size === size) return this.#index.keys;
-    const keys = new Map<string, string[]>();
-    for (const each of this.#records.values())
-      keys.set(each.fingerprint, [...(keys.get(each.fingerprint) ?? []), reassignmentKey(each)]);
-    this.#index = { keys, size };
-    return keys;
+    if (this.#index?.size === size) return this.#index;
+    const candidates = Map.groupBy(this.values(), ({ fingerprint }) => lowHalfOf(fingerprint));
+    return (this.#index = { size, candidates, byAlert: new WeakMap() });
   }
 
-  #notify(local: readonly Reassignment[] = NONE): void {
-    for (const listener of this.#localListeners) listener(local);
+  #notifyLocal(records: readonly Reassignment[]): void {
+    for (const listener of this.#localListeners) listener(records);
+    this.#notify(records);
+  }
+
+  #notify(records: readonly Reassignment[]): void {
     this.#index = undefined;
-    for (const listener of this.#listeners) listener();
+    for (const listener of this.#listeners) listener(records);
   }
 }

@@ -3,11 +3,13 @@ import type { Alert } from '../../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../../alerts/firing/firing.ts';
 import { Clock } from '../../../base/clock.ts';
 import { CodedError } from '../../../base/errors.ts';
-import { finish, TimeSlices } from '../../../base/time-slices.ts';
+import { finish, mapInSteps, TimeSlices } from '../../../base/time-slices.ts';
+import type { AuditedState } from '../../../contract/audit.ts';
 import type { EscalationPreview } from '../../../contract/incident-actions.ts';
 import { obstacleText, type ReassignmentTarget } from '../../../contract/reassignments.ts';
 import type { ReassignmentPlan } from '../../../explain/reassignments.ts';
 import { isInEffect } from '../../../on-call/acknowledgements/acknowledgement.ts';
+import type { LabelSet } from '../../../labels/label-set.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import {
@@ -105,7 +107,7 @@ export class EscalationsService {
     return requests.length > 0 && !listed.some((each) => isInEffect(each, this.clock.now()));
   }
 
-  /** Takes effect before its first `await`. Writes one audit entry per alert, which its timeline reads. */
+  /** Takes effect before its first `await`. */
   async #reassign(
     { alerts, routes, to }: ReassignmentPlan,
     { digest, by, note }: Record<'digest' | 'by' | 'note', string>,
@@ -115,13 +117,10 @@ export class EscalationsService {
     const after = { by, recipients, to, ...(note !== '' && { comment: note }) };
     await Promise.all([
       this.requests.reassign(alerts, { digest, by, note, target: targetId(to) }),
-      ...alerts.map(({ alert: { labels } }) =>
-        this.audit.record(caller, {
-          action: 'alert escalated',
-          target: labels.fingerprint,
-          claimedUser: by,
-          after: { labels: labels.toRecord(), ...after },
-        }),
+      this.#audit(
+        alerts.map(({ alert }) => [alert.labels, after]),
+        by,
+        caller,
       ),
     ]);
   }
@@ -138,23 +137,32 @@ export class EscalationsService {
     });
   }
 
-  /** One entry per alert, which its timeline reads. */
-  async #record(steps: readonly AlertStep[], by: string, caller: Caller): Promise<void> {
-    const writes = Array.from(
-      Map.groupBy(steps, ({ alert }) => alert.labels),
-      ([labels, own]) => {
-        const recipients = recipientsOf(
-          own.map(({ route }) => route),
-          this.groups.current,
-          this.clock.now(),
-        );
-        return this.audit.record(caller, {
+  #record(steps: readonly AlertStep[], by: string, caller: Caller): Promise<void> {
+    const [groups, nowMs] = [this.groups.current, this.clock.now()];
+    const entries = Map.groupBy(steps, ({ alert }) => alert.labels)
+      .entries()
+      .map(([labels, own]) => {
+        const routes = own.map(({ route }) => route);
+        return [labels, { by, recipients: recipientsOf(routes, groups, nowMs) }] as const;
+      });
+    return this.#audit(entries, by, caller);
+  }
+
+  /** Writes one entry per alert, which its timeline reads. Pauses, so that thousands of them do not delay the page. */
+  async #audit(
+    entries: Iterable<readonly [LabelSet, AuditedState]>,
+    by: string,
+    caller: Caller,
+  ): Promise<void> {
+    const writes = await this.slices.run(
+      mapInSteps(entries, ([labels, after]) =>
+        this.audit.record(caller, {
           action: 'alert escalated',
           target: labels.fingerprint,
           claimedUser: by,
-          after: { labels: labels.toRecord(), by, recipients },
-        });
-      },
+          after: { labels: labels.toRecord(), ...after },
+        }),
+      ),
     );
     await Promise.all(writes);
   }
