@@ -110,7 +110,7 @@ export async function stopApplication(
     waitFor('HTTP requests and the handover of alerts', closeListeners()),
   ]);
   app.get(ExpectedAlerts).saveHeartbeats();
-  app.get(PageCounter).save();
+  app.get(PageCounter).saveAll();
   const leaveTimeoutMs = Math.min(LEAVE_TIMEOUT_MS, leftOf(LEAVE_DEADLINE_MS));
   // Only now is the last notification recorded, which the peers must receive.
   await Promise.all([
