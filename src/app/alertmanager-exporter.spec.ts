@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { DAY_MS, HOUR_MS } from '../base/duration.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
@@ -32,6 +32,8 @@ import { importFiles } from './import-files.ts';
 import type { Application } from './lifecycle.ts';
 import { configOf, createTestApp, storageOf } from './testing/test-app.ts';
 import { flagsOf } from './virtual/virtual-app.ts';
+
+const HEX = '0123456789abcdef';
 
 let directory: string;
 let clock: ManualClock;
@@ -124,6 +126,34 @@ describe("the export of Alertmanager's files", () => {
     expect(activeInFile()).toEqual(['kept']);
   });
 
+  it.each([
+    [1000, 5000],
+    [2000, MINUTE_MS],
+    [20_000, 15 * MINUTE_MS],
+  ])('exports the changes to %d silences every %d ms, and at shutdown', async (size, pauseMs) => {
+    saveAsAlertmanager(['a', 'b', 'c']);
+    const app = await start();
+    const silences = Object.defineProperty(app.get(Silences), 'size', { value: size });
+    const exporter = app.get(AlertmanagerExporter);
+    /** Lets the real disk finish an export, which would otherwise make the checks skip their turn. */
+    const advance = async (ms: number): Promise<void> => {
+      await clock.advance(ms);
+      await clock.complete(exporter.idle);
+    };
+    app.get(Scheduler).start();
+    void silences.expire('a', clock.now());
+    await advance(5000);
+    expect(activeInFile()).toEqual(['b', 'c']);
+    void silences.expire('b', clock.now());
+    await advance(pauseMs - 1);
+    expect(activeInFile()).toEqual(['b', 'c']);
+    await advance(1);
+    expect(activeInFile()).toEqual(['c']);
+    void silences.expire('c', clock.now());
+    await stop(app);
+    expect(activeInFile()).toEqual([]);
+  });
+
   it('creates the files only if the variable is true', async () => {
     await stop(await start());
     expect(files()).toEqual(['tocsin']);
@@ -159,6 +189,14 @@ describe("the export of Alertmanager's files", () => {
     writeFileSync(join(directory, 'silences'), 'corrupt');
     await stop(await start());
     expect(readFileSync(join(directory, 'silences'), 'utf8')).toBe('corrupt');
+  });
+
+  it("deletes the temporary files of a killed export, but not Alertmanager's", async () => {
+    saveAsAlertmanager([]);
+    const killed = ['silences', 'tocsin/exported'].map((name) => `${name}.tocsin-${HEX}.tmp`);
+    for (const name of [...killed, `silences.${HEX}`]) writeFileSync(join(directory, name), '');
+    await stop(await start());
+    expect(files()).toEqual(['nflog', 'silences', `silences.${HEX}`, 'tocsin']);
   });
 
   it('logs a failed write, and leaves no temporary file', async () => {

@@ -1,20 +1,31 @@
 import { Injectable } from '@nestjs/common';
 import { Clock, settlesWithin } from '../base/clock.ts';
+import { MINUTE_MS } from '../base/duration.ts';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { NotificationLog } from '../notify/log/notification-log.ts';
-import { encodeInSteps, hasAlertmanagerFiles } from '../state/alertmanager-files.ts';
+import {
+  encodeInSteps,
+  hasAlertmanagerFiles,
+  removeTemporaryFiles,
+} from '../state/alertmanager-files.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
 import { importedChecksum, replaceImportedFile } from '../state/import-alertmanager.ts';
 import { encodeMeshEntry } from '../state/records/wire/mesh-entry.ts';
 import { encodeMeshSilence } from '../state/records/wire/mesh-silence.ts';
+import { stateDirectory } from '../state/state-files.ts';
 import { Storage } from '../state/storage.ts';
 
-/** Bounds the changes to silences that a rollback after a crash loses. */
-const EXPORT_INTERVAL_MS = 5000;
+const CHECK_INTERVAL_MS = 5000;
+/** Up to this number of silences, including expired ones, every check exports the changes. */
+const MAX_UNTHROTTLED_SILENCES = 1000;
+/** For each further silence. An export of 10,000 takes about 0.4 s of CPU and writes 2 MB, so it runs every nine minutes. */
+const PAUSE_PER_SILENCE_MS = MINUTE_MS / 1000;
+/** Alertmanager's default snapshot interval, so a rollback after a crash loses no more than its own crash would. */
+const MAX_PAUSE_MS = 15 * MINUTE_MS;
 const SHUTDOWN_TIMEOUT_MS = 5000;
 const FAILED = 'failed to export Alertmanager state; run tocsin export before a rollback';
 
@@ -29,7 +40,10 @@ export class AlertmanagerExporter {
   readonly #logger: Logger;
   /** The versions of the silences and of their file at the last attempt. */
   #attempted = '';
+  /** Monotonic. */
+  #attemptedAtMs = -Infinity;
   #running: Promise<void> | undefined;
+  #hasCleanedUp = false;
 
   constructor(
     private readonly silences: Silences,
@@ -46,11 +60,16 @@ export class AlertmanagerExporter {
     this.#directory = directory;
     this.#logger = logger.with({ directory });
     if (directory === undefined) return;
-    scheduler.every('Alertmanager export', EXPORT_INTERVAL_MS, () => {
+    scheduler.every('Alertmanager export', CHECK_INTERVAL_MS, () => {
       this.#running ??= this.#exportChanges(directory)
         .catch((error: unknown) => this.#logger.error(FAILED, { err: error }))
         .finally(() => (this.#running = undefined));
     });
+  }
+
+  /** Resolves when no periodic export is running. */
+  get idle(): Promise<void> {
+    return this.#running ?? Promise.resolve();
   }
 
   /**
@@ -71,12 +90,14 @@ export class AlertmanagerExporter {
   async #exportChanges(directory: string): Promise<void> {
     const versions = `${this.silences.version} ${importedChecksum(this.queue.numbers, 'silences')}`;
     if (versions === this.#attempted || !this.queue.isLoaded) return;
-    this.#attempted = versions;
+    const nowMs = this.clock.monotonic();
+    if (nowMs - this.#attemptedAtMs < exportPauseMs(this.silences.size)) return;
+    [this.#attempted, this.#attemptedAtMs] = [versions, nowMs];
     if (await this.#isWanted(directory)) await this.#exportSilences(directory);
   }
 
   async #exportAll(directory: string): Promise<void> {
-    await this.#running;
+    await this.idle;
     if (!(await this.#isWanted(directory))) return;
     // Only a server that has loaded the store has the lock and the whole state.
     if (!this.queue.isLoaded)
@@ -92,7 +113,17 @@ export class AlertmanagerExporter {
   }
 
   async #exportSilences(directory: string): Promise<void> {
+    // Only once, because `tocsin export` may write here while the server runs.
+    if (!this.#hasCleanedUp)
+      for (const each of [directory, stateDirectory(directory)]) await removeTemporaryFiles(each);
+    this.#hasCleanedUp = true;
     const bytes = await this.slices.run(encodeInSteps(this.silences.records(), encodeMeshSilence));
     await replaceImportedFile(directory, 'silences', bytes, this.queue.numbers);
   }
+}
+
+/** The least time between two exports while the server runs. Each rewrites all silences. */
+function exportPauseMs(silences: number): number {
+  const pauseMs = Math.max(0, silences - MAX_UNTHROTTLED_SILENCES) * PAUSE_PER_SILENCE_MS;
+  return Math.min(pauseMs, MAX_PAUSE_MS);
 }

@@ -8,7 +8,7 @@ import {
   writeAlertmanagerFiles,
 } from './alertmanager-files.ts';
 import type { StoredRecords, StoredState } from './change.ts';
-import { markExported } from './import-alertmanager.ts';
+import { writeOwnExport } from './import-alertmanager.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { lmdbStateFile, stateFile } from './state-files.ts';
 import { openSnapshot } from './sqlite/connection.ts';
@@ -44,8 +44,9 @@ export async function exportState({ from, to, force, unread }: ExportOptions): P
     throw new CodedError('export-exists', `${existing} exists; --force overwrites it`);
   const silences = [...stored.silences];
   const files = encodeAlertmanagerFiles(silences, stored.notifications);
-  await writeAlertmanagerFiles(to, files);
-  if (realpathSync(to) === realpathSync(from)) await markExported(to, files);
+  if (realpathSync(to) === realpathSync(from))
+    for (const file of ['silences', 'log'] as const) await writeOwnExport(to, file, files[file]);
+  else await writeAlertmanagerFiles(to, files);
   return {
     silences: silences.length,
     log: stored.notifications.length,
