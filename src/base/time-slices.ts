@@ -64,6 +64,16 @@ export function finish<T>(steps: Steps<T>): T {
   }
 }
 
+/** Abandons a computation before its next step once `isCanceled` is true, and then returns undefined. */
+export function* cancelable<T>(steps: Steps<T>, isCanceled: () => boolean): Steps<T | undefined> {
+  while (!isCanceled()) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    yield;
+  }
+  return undefined;
+}
+
 /** Lets several jobs wait for one computation. Each advances it while it waits, so none is idle. */
 export function sharedSteps<T>(steps: Steps<T>): () => Steps<T> {
   let outcome: { readonly value: T } | { readonly error: unknown } | undefined;

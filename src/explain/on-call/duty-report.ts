@@ -6,9 +6,7 @@ import type { OnCallReport } from '../../contract/on-call-report.ts';
 import type { WorkingHours } from '../../contract/review-options.ts';
 import type { ShiftLog } from '../../on-call/schedules/record/shift-log.ts';
 import type { Period } from '../../on-call/schedules/rotation.ts';
-import { type HourType, HourTypes } from './hour-types.ts';
-
-type Durations = Record<`${HourType}Ms`, number>;
+import { type Durations, HourTypes } from './hour-types.ts';
 
 interface Row {
   readonly person: string;
@@ -19,7 +17,7 @@ interface Row {
   pages: number;
 }
 
-interface ReportQuery extends Period {
+export interface ReportQuery extends Period {
   readonly workingHours: WorkingHours;
   /** Undefined selects all. */
   readonly schedule: string | undefined;
@@ -28,41 +26,45 @@ interface ReportQuery extends Period {
 /** Adds up the record for each person and schedule. */
 export function* dutyReport(log: ShiftLog, query: ReportQuery): Steps<OnCallReport> {
   const { workingHours, schedule: selected, ...period } = query;
-  const rows = new Map<string, Row>();
+  const rows: Row[] = [];
   const zones = new Map<string, HourTypes>();
   let knownSinceMs = period.endsAtMs;
   for (const schedule of selected === undefined ? log.schedules(period) : [selected]) {
+    const byPerson = new Map<string, Row>();
     const rowOf = (person: string): Row => {
-      const key = JSON.stringify([person, schedule]);
-      const row = rows.get(key) ?? emptyRow(person, schedule);
-      rows.set(key, row);
+      const row = byPerson.get(person) ?? emptyRow(person, schedule);
+      byPerson.set(person, row);
       return row;
     };
-    for (const { duty, isComputed, ...part } of log.duties(schedule, period)) {
+    for (const part of log.duties(schedule, period)) {
+      const { duty, isComputed } = part;
       if (duty === undefined) continue;
       knownSinceMs = Math.min(knownSinceMs, part.startsAtMs);
       const types =
         zones.get(duty.location) ?? new HourTypes(databaseZone(duty.location), workingHours);
       zones.set(duty.location, types);
-      const holders = [
-        ['onCall', duty.member],
-        ['backup', duty.pagesBackup && duty.next],
-      ] as const;
-      for (const [role, person] of holders) {
-        if (person === undefined) continue;
-        const row = rowOf(person);
-        for (const [type, ms] of types.split(part)) row[role][`${type}Ms`] += ms;
-        if (isComputed) row.computedMs += part.endsAtMs - part.startsAtMs;
+      const computedMs = isComputed ? part.endsAtMs - part.startsAtMs : 0;
+      if (duty.member !== undefined) {
+        const row = rowOf(duty.member);
+        types.add(part, row.onCall);
+        row.computedMs += computedMs;
+      }
+      if (duty.pagesBackup && duty.next !== undefined) {
+        const row = rowOf(duty.next);
+        types.add(part, row.backup);
+        row.computedMs += computedMs;
       }
       yield;
     }
     for (const { person, count } of log.pages(schedule, period)) rowOf(person).pages += count;
+    rows.push(...byPerson.values());
+    yield;
   }
   return {
     from: toTimestamp(period.startsAtMs),
     to: toTimestamp(period.endsAtMs),
     ...(knownSinceMs > period.startsAtMs && { unknownUntil: toTimestamp(knownSinceMs) }),
-    rows: [...rows.values()].sort(
+    rows: rows.sort(
       (a, b) => compareBytewise(a.person, b.person) || compareBytewise(a.schedule, b.schedule),
     ),
   };

@@ -5,7 +5,8 @@ import type { WorkingHours } from '../../contract/review-options.ts';
 import { Calendar } from '../../history/review/calendar.ts';
 import type { Period } from '../../on-call/schedules/rotation.ts';
 
-export type HourType = 'working' | 'night' | 'weekend';
+type HourType = 'working' | 'night' | 'weekend';
+export type Durations = Record<`${HourType}Ms`, number>;
 
 interface TypedPeriod extends Period {
   readonly type: HourType;
@@ -25,14 +26,17 @@ export class HourTypes {
     this.#calendar = new Calendar(zone, hours);
   }
 
-  /** Durations are elapsed time, so a day on which the clocks change has 23 or 25 hours. */
-  *split({ startsAtMs, endsAtMs }: Period): Generator<readonly [HourType, durationMs: number]> {
+  /** Adds the period to `total`. Durations are elapsed time, so a day on which the clocks change has 23 or 25 hours. */
+  add({ startsAtMs, endsAtMs }: Period, total: Durations): void {
     // Where the clocks go back at midnight, a time can have the date of the previous day.
     const lastDay = this.#calendar.dayOf(endsAtMs) + 1;
     for (let day = this.#calendar.dayOf(startsAtMs); day <= lastDay; day++)
       for (const part of this.#partsOf(day)) {
         const ms = Math.min(endsAtMs, part.endsAtMs) - Math.max(startsAtMs, part.startsAtMs);
-        if (ms > 0) yield [part.type, ms];
+        if (ms <= 0) continue;
+        if (part.type === 'working') total.workingMs += ms;
+        else if (part.type === 'night') total.nightMs += ms;
+        else total.weekendMs += ms;
       }
   }
 

@@ -2,10 +2,10 @@ import { Get, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../../base/duration.ts';
-import { TimeSlices } from '../../../base/time-slices.ts';
+import { cancelable, TimeSlices } from '../../../base/time-slices.ts';
 import { type OnCallReport, onCallReportSchema } from '../../../contract/on-call-report.ts';
 import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../../contract/review-options.ts';
-import { dutyReport } from '../../../explain/on-call/duty-report.ts';
+import { dutyReport, type ReportQuery } from '../../../explain/on-call/duty-report.ts';
 import { ActiveRoster } from '../../../generation/active-roster.ts';
 import { ShiftRecorder } from '../../../on-call/messages/shift-recorder.ts';
 import { ShiftLog } from '../../../on-call/schedules/record/shift-log.ts';
@@ -59,18 +59,23 @@ export class ReportController {
     @Query({ schema: reportQuery }) query: ReportParams,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OnCallReport | Buffer> {
-    const report = await this.report(query);
+    const { socket } = reply.request.raw;
+    // A disconnect over HTTP/1.1 only ends the socket's readable side. `sent` is true after `--web.timeout`.
+    const isAbandoned = (): boolean => reply.sent || socket.destroyed || socket.readableEnded;
+    const steps = dutyReport(this.log, await this.#resolve(query));
+    const report = await this.slices.run(cancelable(steps, isAbandoned));
+    if (report === undefined) throw ApiError.withCode(499, 'client closed request');
     if (query.format === 'json') return report;
     void reply.headers(CSV_HEADERS);
     return Buffer.from(reportCsv(report));
   }
 
-  async report({
+  async #resolve({
     from,
     to = Infinity,
     schedule,
     ...query
-  }: Omit<ReportParams, 'format'>): Promise<OnCallReport> {
+  }: Omit<ReportParams, 'format'>): Promise<ReportQuery> {
     const workingHours = parseWorkingHours(query.workingHours);
     if (workingHours === undefined)
       throw invalid(
@@ -85,6 +90,6 @@ export class ReportController {
       throw invalid('from', 'expected a time in the past and before "to"');
     if (schedule !== undefined && !this.log.schedules(period).has(schedule))
       scheduleNamed(this.roster.current, schedule);
-    return this.slices.run(dutyReport(this.log, { ...period, workingHours, schedule }));
+    return { ...period, workingHours, schedule };
   }
 }

@@ -46,6 +46,10 @@ const countSchema = z.looseObject({
 /** Only its replica raises a count, so the greater of two versions is the later one. */
 export type PageCount = Readonly<z.infer<typeof countSchema>>;
 
+// Compiled, because a report validates millions of entries. Lazily, because most servers have no schedules.
+const changesSchema = z.util.cached(() => z.compile(z.array(changeSchema)));
+const pagesSchema = z.util.cached(() => z.compile(z.array(countSchema)));
+
 const quarterSchema = z.looseObject({
   /** Empty for the pages that no schedule caused. */
   schedule: z.string(),
@@ -77,11 +81,11 @@ export function quarterKey({
 
 /** Oldest first. */
 export function changesOf(quarter: Quarter | undefined): readonly DutyChange[] {
-  return unpack(quarter?.changes, changeSchema);
+  return unpack(quarter?.changes, changesSchema);
 }
 
 export function pagesOf(quarter: Quarter | undefined): readonly PageCount[] {
-  return unpack(quarter?.pages, countSchema);
+  return unpack(quarter?.pages, pagesSchema);
 }
 
 export function counterKey({ atMs, person, replica }: PageCount): string {
@@ -122,19 +126,20 @@ function pack(entries: readonly { readonly atMs: number }[]): string {
 }
 
 /** A corrupt list is empty, so that merging a peer's copy repairs it. */
-function unpack<T extends { readonly atMs: number }>(
+function unpack<T extends { atMs: number }>(
   packed: string | undefined,
-  schema: z.ZodMiniType<T>,
+  schema: { readonly value: z.ZodMiniType<T[], T[]> },
 ): readonly T[] {
   if (packed === undefined || packed === '') return [];
   try {
     const json = inflateRawSync(Buffer.from(packed, 'base64'), {
       maxOutputLength: MAX_INFLATED_BYTES,
     });
+    const entries: unknown = JSON.parse(json.toString());
+    if (!z.validate(schema.value, entries)) return [];
     let atMs = 0;
-    return (JSON.parse(json.toString()) as readonly unknown[])
-      .map((each) => schema.parse(each))
-      .map((each) => ({ ...each, atMs: (atMs += each.atMs) }));
+    for (const each of entries) each.atMs = atMs += each.atMs;
+    return entries;
   } catch {
     return [];
   }
