@@ -171,12 +171,11 @@ export class Reassignments {
   }
 
   #notifyLocal(records: readonly Reassignment[]): void {
-    for (const listener of this.#localListeners) listener(records);
-    this.#notify(records);
+    this.#notify(records, [...this.#localListeners, ...this.#listeners]);
   }
 
-  #notify(records: readonly Reassignment[]): void {
+  #notify(records: readonly Reassignment[], listeners = this.#listeners): void {
     this.#index = undefined;
-    for (const listener of this.#listeners) listener(records);
+    for (const listener of listeners) listener(records);
   }
 }
