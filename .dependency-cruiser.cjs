@@ -28,7 +28,7 @@ const layers = [
   ['notify'],
   ['notify/log'],
   ['templates'],
-  ['alerts/sources', 'alerts/expected'],
+  ['alerts/sources', 'alerts/expected', 'alerts/keep-firing'],
   ['alerts'],
   ['cluster'],
   ['state'],

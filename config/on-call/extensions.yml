@@ -1,5 +1,6 @@
 compact: true
 acknowledge: { link_key_file: link.key, announce_to: [chat] }
+keep_firing: [{ matchers: ['severity="critical"'], for: 5m }] # A flapping alert stays one incident.
 
 people:
   - { name: alice, email: alice@example.org, phone: '+15555550101' }

@@ -30,6 +30,21 @@ tests:
       - { at: 12m30s, receiver: platform, member: alice, by: call, firing: [down] }
       - { at: 16m30s, receiver: platform, member: bob, by: call, firing: [down] }
 
+  - name: a flapping alert stays one incident, and reaches the backup on time
+    until: 11m
+    alerts: *critical
+    events:
+      - { at: 0s, fire: [down] }
+      - { at: 7m, resolve: [down] }
+      - { at: 10m, fire: [down] }
+    expect:
+      - { at: 30s, receiver: chat, firing: [down] }
+      - { at: 30s, receiver: platform, member: alice, by: email, firing: [down] }
+      - { at: 30s, receiver: platform, member: alice, by: call, firing: [down] }
+      - { at: 6m30s, receiver: platform, member: alice, by: call, firing: [down] }
+      - { at: 10m30s, receiver: platform, member: bob, by: email, firing: [down] }
+      - { at: 10m30s, receiver: platform, member: bob, by: call, firing: [down] }
+
   - name: an alert of the payments team pages that team
     until: 1m
     alerts:

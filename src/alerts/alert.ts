@@ -51,8 +51,10 @@ export interface Alert {
   /** When it was last received. */
   readonly updatedAtMs: number;
   readonly generatorUrl: string;
-  /** Whether the sender gave no end time, so that `endsAtMs` comes from `resolve_timeout`. */
+  /** Whether `endsAtMs` comes from `resolve_timeout` or `keep_firing`, instead of the sender. */
   readonly timeout: boolean;
+  /** When the sender reported a recovery, if `keep_firing` has delayed the resolution. Read it with `recoveredAt`. */
+  readonly recoveredAtMs?: number | undefined;
   /** Whether a restart has moved `endsAtMs`, which then says nothing about the lifetime that the sender gives. */
   readonly isEndExtended?: boolean;
   /**
@@ -78,6 +80,8 @@ export interface Alert {
   readonly isAbandoned?: boolean;
   /** Whether the sender may have posted a resolution only to an unreachable peer. Also never stored. */
   readonly mayFollowUnseenEnd?: boolean;
+  /** Whether a resolution applies despite `keep_firing`, because it does not come from a sender. Also never stored. */
+  readonly isFinal?: boolean;
 }
 
 /** Orders the copies of an alert across replicas: a hybrid logical timestamp of its last receipt from a sender. */
@@ -118,6 +122,11 @@ export function resolvedSinceOf(alert: Alert): number {
 /** An alert that ends exactly at `nowMs` is resolved. */
 export function isResolvedAt(alert: Alert, nowMs: number): boolean {
   return alert.endsAtMs !== ZERO_TIME_MS && alert.endsAtMs <= nowMs;
+}
+
+/** When the alert recovered, if only `keep_firing` keeps it firing at `nowMs`. */
+export function recoveredAt(alert: Alert, nowMs: number): number | undefined {
+  return isResolvedAt(alert, nowMs) ? undefined : alert.recoveredAtMs;
 }
 
 export function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {

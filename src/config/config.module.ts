@@ -4,6 +4,8 @@ import { AccessModule } from '../access/access.module.ts';
 import { AlertsModule } from '../alerts/alerts.module.ts';
 import { ExpectedAlertsModule } from '../alerts/expected/expected-alerts.module.ts';
 import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
+import { KeepFiringModule } from '../alerts/keep-firing/keep-firing.module.ts';
+import { KeepFiring } from '../alerts/keep-firing/keep-firing.ts';
 import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
 import { SourcesModule } from '../alerts/sources/sources.module.ts';
 import { Sources } from '../alerts/sources/sources.ts';
@@ -57,6 +59,7 @@ const RELOADABLE = [
   AcknowledgementEnds,
   Sources,
   ExpectedAlerts,
+  KeepFiring,
   Relay,
 ] as const;
 
@@ -70,6 +73,7 @@ const RELOADABLE = [
     EventRecorderModule,
     EventsModule,
     ExpectedAlertsModule,
+    KeepFiringModule,
     NoticesModule,
     PlannedSilencesModule,
     RelayModule,

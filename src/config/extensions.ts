@@ -10,6 +10,7 @@ export { acknowledgeSection as acknowledge } from '../on-call/acknowledgements/s
 export { eventWebhooksSection as eventWebhooks } from '../on-call/messages/events/schema.ts';
 export { silencesSection as silences } from '../muting/planned-silences/schema.ts';
 export { expectedAlertsSection as expectedAlerts } from '../alerts/expected/schema.ts';
+export { keepFiringSection as keepFiring } from '../alerts/keep-firing/schema.ts';
 export { sourcesSection as sources } from '../alerts/sources/schema.ts';
 export { relaySection as relay } from '../receivers/relay/schema.ts';
 export { smtpOAuth2Section as smtpOAuth2 } from '../receivers/extension-sections.ts';

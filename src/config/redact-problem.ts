@@ -16,6 +16,7 @@ const PUBLIC_SECTIONS: ReadonlySet<unknown> = new Set([
   'silences',
   'silence_rules',
   'expected_alerts',
+  'keep_firing',
   'page',
 ]);
 

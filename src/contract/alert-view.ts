@@ -30,6 +30,13 @@ export const stateCountsSchema = model(
 );
 export type StateCounts = Infer<typeof stateCountsSchema>;
 
+export const recoveredSchema = model(
+  'Recovered',
+  'The sender has reported a recovery, and only `keep_firing` keeps the alert firing.',
+  () => ({ at: timestamp(), resolvesAt: timestamp('Unless the alert fires again.') }),
+);
+export type Recovered = Infer<typeof recoveredSchema>;
+
 export const alertViewSchema = model(
   'AlertView',
   'An alert in a list. Resending the alert changes none of these fields.',
@@ -50,6 +57,7 @@ export const alertViewSchema = model(
     generatorURL: string('Set by the sender, so untrusted. May be empty.'),
     receivers: array(string(), 'In route order, without duplicates.'),
     muted: array(muteViewSchema, 'Empty if the alert is active.'),
+    recovered: optional(recoveredSchema),
     acknowledged: optional(acknowledgedSchema),
     reassigned: optional(reassignedSchema),
     undelivered: flag(

@@ -13,6 +13,17 @@ import {
 } from './schema.ts';
 import { timelineGapSchema } from './timeline.ts';
 
+const flappingSchema = model(
+  'Flapping',
+  'At least three firings began within 15 minutes after the same alert had resolved.',
+  () => ({
+    flaps: integer('The number of these firings.'),
+    keepFiringMs: integer(
+      'How much longer `keep_firing` must keep the alerts firing to prevent them.',
+    ),
+  }),
+);
+
 export const reviewRowSchema = model('ReviewRow', 'The counts of a set of alerts.', () => ({
   labels: labels('The `countBy` labels. A label that the alerts lack is empty.'),
   firings: integer(
@@ -31,6 +42,7 @@ export const reviewRowSchema = model('ReviewRow', 'The counts of a set of alerts
     integer(),
     'From the start of a firing to its first acknowledgement. Included firings do not count. Omitted if no other was acknowledged.',
   ),
+  flapping: optional(flappingSchema),
   dailyFirings: array(integer(), 'One count for each of `days`.'),
   dailyNotifications: array(integer(), 'One count for each of `days`.'),
 }));

@@ -11,7 +11,7 @@ import type { ExplainResponse, ExplainedRoute, Verdict } from '../contract/expla
 import { MutedRoutes } from './alert-states.ts';
 import { type GroupSource, groupStatus } from './groups/group-status.ts';
 import { acknowledgedView } from './acknowledgement-views.ts';
-import { muteView } from './views.ts';
+import { muteView, recoveredField } from './views.ts';
 import { recipientAt } from './recipient-views.ts';
 
 export interface ExplainSource extends GroupSource {
@@ -48,6 +48,7 @@ export function* explain(labels: LabelSet, source: ExplainSource): Steps<Explain
     ...(firing === undefined || firing.endsAtMs === ZERO_TIME_MS
       ? {}
       : { endsAt: toTimestamp(firing.endsAtMs) }),
+    ...(firing && recoveredField(firing)),
     ...(acknowledged === undefined ? {} : { acknowledged }),
     muted: muted.filter((each) => each !== undefined),
     steps,

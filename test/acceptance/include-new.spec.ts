@@ -199,6 +199,7 @@ it('is chosen and shown on the command line', async () => {
   };
   await post('Typed', '1');
   const lines = (await run('ack', '--include-new', 'Typed')).trimEnd().split('\n');
+  expect(lines[0]).toMatch(/ until \S+, or until the group resolves: Typed$/);
   expect(lines[1]).toBe('  includes new alerts with alertname="Typed"');
   await post('Typed', '2');
   await hasIncluded(lines[2] ?? '');

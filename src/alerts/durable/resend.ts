@@ -17,6 +17,7 @@ export function isResend(alert: Alert, previous: Alert): boolean {
   return (
     previous.timeout === alert.timeout &&
     previous.startsAtMs === alert.startsAtMs &&
+    previous.recoveredAtMs === alert.recoveredAtMs &&
     // A peer's copy has its own record of the firing.
     (previous.firing === alert.firing || isSameFiring(firingOf(previous), firingOf(alert))) &&
     sameDetail(previous.startsAtDetail, alert.startsAtDetail) &&

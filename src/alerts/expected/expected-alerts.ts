@@ -121,6 +121,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     for (const expected of this.#all)
       for (const alert of alerts) {
         if (!expected.expects(alert.labels) || isResolvedAt(alert, this.clock.now())) continue;
+        if (alert.recoveredAtMs !== undefined) continue;
         const sender = this.#learn(expected, expected.senderLabels(alert.labels));
         if (sender === undefined) continue;
         sender.lastSeenAtMs = sender.receivedAtMs = nowMs;
@@ -339,6 +340,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
       updatedAtMs: nowMs,
       generatorUrl: '',
       timeout: endsAtMs > nowMs,
+      isFinal: true,
     };
     // Each replica decides for itself whether a heartbeat is missing. The resolution is shared, because a
     // replica that starts before it is notified cannot derive it.

@@ -42,7 +42,9 @@ export function unseenEnd(
   )
     return undefined;
   if (!hasLaterStart(senderTimesOf(incoming), senderTimesOf(existing))) return undefined;
-  const endMs = mayFollowUnseenEnd === true ? nowMs : groups?.loggedResolutionMs(existing);
+  // The recovery that precedes the later start has arrived here.
+  const isEndUnseen = mayFollowUnseenEnd === true && existing.recoveredAtMs === undefined;
+  const endMs = isEndUnseen ? nowMs : groups?.loggedResolutionMs(existing);
   if (endMs === undefined) return undefined;
   return {
     sinceMs: firingOf(existing).sinceMs,

@@ -14,6 +14,7 @@ export function bodyOf(alert: Alert): AlertBody {
     endsAtDetail: alert.endsAtDetail,
     updatedAtMs: alert.updatedAtMs,
     timeout: alert.timeout,
+    recoveredAtMs: alert.recoveredAtMs,
   };
 }
 
@@ -51,6 +52,7 @@ export function alertOfCopy(
     resendWithinMs: summary.expectsResend && summary.endsAtMs - updatedAtMs,
     firing: summary.firing,
     senderTimes: summary.senderTimes,
+    ...(body.recoveredAtMs !== undefined && { recoveredAtMs: body.recoveredAtMs + skewMs }),
   };
   return withVersion(alert, summary.version);
 }

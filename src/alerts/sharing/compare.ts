@@ -6,7 +6,7 @@ import {
   TIME_TOLERANCE_MS,
   versionOf,
 } from '../alert.ts';
-import { isSameFiring, updatedFiring } from '../firing/firing.ts';
+import { isSameFiring, NO_FIRING, updatedFiring } from '../firing/firing.ts';
 import { predates } from '../firing/sender-times.ts';
 import { type AlertSummary, isSameTime, supersedes } from './alert-summary.ts';
 
@@ -86,8 +86,13 @@ export function isCoveredBy(theirs: AlertSummary, pending: AlertSummary): boolea
 }
 
 /** Whether a peer's copy results from a message that the local copy has replaced. */
-export function isOutdated(theirs: AlertSummary, { ours }: LocalState): boolean {
-  return ours !== undefined && predates(theirs, ours);
+export function isOutdated(theirs: AlertSummary, { existing, ours }: LocalState): boolean {
+  if (ours === undefined) return false;
+  // A peer that has never had the alert could not apply `keep_firing` to the resent recovery.
+  const isRecovered = ours.status === 'firing' && existing?.recoveredAtMs !== undefined;
+  if (isRecovered && theirs.status === 'resolved' && theirs.firing.sinceMs === NO_FIRING.sinceMs)
+    return true;
+  return predates(theirs, ours);
 }
 
 /** Whether the alert fires here and `end` is more recent. */

@@ -91,6 +91,7 @@ function isRoutineResend(alert: Alert, previous: Alert): boolean {
   const nowMs = alert.updatedAtMs;
   if (isResolvedAt(alert, nowMs)) return isResolvedAt(previous, nowMs);
   if (alert.firing?.afterMs !== previous.firing?.afterMs) return false;
+  if (alert.recoveredAtMs !== previous.recoveredAtMs) return false;
   // Peers ask only once, so a resend this late may be the one that they are waiting for.
   if (previous.endsAtMs - nowMs <= 1.5 * leadMs(previous)) return false;
   if (alert.endsAtMs < previous.endsAtMs && !isSameTime(alert.endsAtMs, previous.endsAtMs))

@@ -180,6 +180,7 @@ function isUpToDate(
   if (summary.status !== 'firing') return known.body === undefined;
   return (
     JSON.stringify(known.body?.annotations) === JSON.stringify(body?.annotations) &&
+    known.body?.recoveredAtMs === body?.recoveredAtMs &&
     isSameFiring(known.summary.firing, summary.firing) &&
     known.summary.senderTimes.startsAtMs === summary.senderTimes.startsAtMs &&
     known.summary.endsAtMs <= summary.endsAtMs &&

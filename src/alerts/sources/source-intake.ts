@@ -110,10 +110,10 @@ export class SourceIntake {
       );
   }
 
-  /** Ends a firing alert as if its source had sent a recovery. */
+  /** Ends a firing alert as if its source had sent a recovery, but regardless of `keep_firing`. */
   async resolve(alert: Alert): Promise<void> {
     const nowMs = this.clock.now();
-    this.store.put([ended(alert, nowMs)], nowMs);
+    this.store.put([{ ...ended(alert, nowMs), isFinal: true }], nowMs);
     await this.#save([alert.labels]);
   }
 

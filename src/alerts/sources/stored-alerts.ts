@@ -52,7 +52,7 @@ export class StoredAlerts {
     const previous = this.#firing.get(alert.labels);
     if (previous !== undefined)
       this.#byIdentity.get(storedIdentity(previous))?.delete(alert.labels);
-    if (isResolvedAt(alert, this.#nowMs)) {
+    if (isResolvedAt(alert, this.#nowMs) || alert.recoveredAtMs !== undefined) {
       this.#firing.delete(alert.labels);
       return;
     }

@@ -40,13 +40,19 @@ export function alertDetails(
   const badges = muted
     .get(labels)
     ?.map(({ by }) => markup`<span class="badge">${texts.states[STATE_OF[by]]}</span> `);
-  const age = isResolvedAt(alert, nowMs)
-    ? texts.endedAgo(formatElapsed(nowMs - alert.endsAtMs, texts))
-    : texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts));
+  const age = ageText(alert, texts, nowMs);
   return markup`<span>${badges}<b>${isPage ? summary : labels.get('alertname')}</b> <em>${level}</em> <small>${age}</small>
 <span class="summary">${isPage ? annotations.get('description') : summary}</span>
 <span class="labels">${pairs(labels, displayedLabels(alertSubject, isDistinctive, MAX_LABELS))}</span>
 <span class="links">${runbookAnchor}<a href="${WEB_UI}/alerts/${fingerprintOf(alert)}">${texts.viewAlert}</a></span></span>`;
+}
+
+function ageText(alert: Alert, texts: AckTexts, nowMs: number): string {
+  if (isResolvedAt(alert, nowMs))
+    return texts.endedAgo(formatElapsed(nowMs - alert.endsAtMs, texts));
+  return alert.recoveredAtMs === undefined
+    ? texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts))
+    : texts.recovered(formatElapsed(alert.endsAtMs - nowMs, texts));
 }
 
 export function fingerprintOf({ labels }: Alert): string {

@@ -13,6 +13,7 @@ import type { Timeline } from '../../contract/timeline.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import type { PostForm } from '../../receivers/calls/testing/mock-call.ts';
+import type { MemoryDisk } from '../../state/testing/memory-store.ts';
 import type { Files } from './engine.ts';
 import { MockTwilio } from './mock-twilio.ts';
 import { type ClusterReplica, TestCluster } from './test-cluster.ts';
@@ -59,15 +60,17 @@ export class ExampleTeam {
     const team = new ExampleTeam(new TestCluster(transport, files), files);
     // 520 weeks after the start of the rotation.
     team.cluster.skip(Date.parse('2035-12-25T12:00:00Z') - team.cluster.nowMs);
-    const clock = { now: () => team.cluster.nowMs, monotonic: () => team.cluster.nowMs };
-    for (const name of replicas) {
-      const options = { httpSender: team.twilio, history: memoryHistory(clock) };
-      const replica = await team.cluster.start(name, options);
-      replica.parts.app.get(AckLinks).replace([new Secret('key')]);
-      team.replicas.set(name, replica);
-    }
+    for (const name of replicas) await team.startReplica(name);
     await team.cluster.advance(MINUTE_MS);
     return team;
+  }
+
+  async startReplica(name: string, disk?: MemoryDisk): Promise<void> {
+    const clock = { now: () => this.cluster.nowMs, monotonic: () => this.cluster.nowMs };
+    const options = { httpSender: this.twilio, history: memoryHistory(clock) };
+    const replica = await this.cluster.start(name, { ...options, ...(disk && { disk }) });
+    replica.parts.app.get(AckLinks).replace([new Secret('key')]);
+    this.replicas.set(name, replica);
   }
 
   /** Like a load balancer, sends each request to another replica. */

@@ -168,6 +168,8 @@ function formatUnpaged({ timeline }: ExplainResponse, person: string): string {
 }
 
 function formatState({ fires, fingerprint, timeline, ...response }: ExplainResponse): string {
+  if (response.recovered !== undefined)
+    return `The alert has recovered, and resolves at ${localRfc3339(response.recovered.resolvesAt)} unless it fires again (fingerprint ${fingerprint}).`;
   if (fires) return `The alert is firing (fingerprint ${fingerprint}).`;
   const last = timeline?.endsAt === undefined ? response.last : timeline;
   if (last?.endsAt === undefined) return 'No firing alert has exactly these labels.';

@@ -6,7 +6,7 @@ import { type ApiClient, expectObject } from '../api-client.ts';
 import { csvRow, csvHeader } from '../../base/encoding/csv.ts';
 import type { CliIo } from '../io.ts';
 import type { ListRequest } from '../listing.ts';
-import { jsonLine } from '../text.ts';
+import { jsonLine, labelPairs, printable } from '../text.ts';
 import { localTime } from '../times.ts';
 import { warnOfMissingPeers } from '../unavailable-peers.ts';
 import { GAPS } from './timeline-text.ts';
@@ -42,6 +42,7 @@ export async function printCounts(
   if (format === 'json') io.out(rows.map(jsonLine).join(''));
   else if (format === 'csv') io.out(toCsv(rows, names));
   else if (rowCount > 0) io.out(toTable(review, names) + toPeopleTable(review));
+  suggestKeepFiring(rows, io);
   warnIfIncomplete(review, io);
   if (rowCount === 0) io.err('No results.\n');
   if (rowCount > rows.length) io.err(`Output limited to ${rows.length} of ${rowCount} rows.\n`);
@@ -94,6 +95,17 @@ function toCsv(rows: readonly ReviewRow[], names: readonly string[]): string {
   // A label name can contain any character.
   const labelColumns = names.map((name) => (/^\w+$/.test(name) ? name : csvRow([name]).trimEnd()));
   return csvHeader([...labelColumns, ...columns]) + lines.join('');
+}
+
+function suggestKeepFiring(rows: readonly ReviewRow[], io: CliIo): void {
+  for (const { labels, flapping } of rows) {
+    if (flapping === undefined) continue;
+    const { flaps, keepFiringMs } = flapping;
+    const duration = formatPromDuration(keepFiringMs);
+    io.err(
+      `Flapping: ${printable(labelPairs(labels).join(' '))} fired again ${flaps} times soon after resolving. Add a keep_firing rule with "for: ${duration}", or extend its rule by ${duration}.\n`,
+    );
+  }
 }
 
 function warnIfIncomplete(review: ReviewResponse, io: CliIo): void {

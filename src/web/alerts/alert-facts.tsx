@@ -87,7 +87,9 @@ export function Facts({
           </Fact>
           <Fact name={t('panel.ends')}>
             <Countdown to={detail.endsAt} />{' '}
-            <span className="soft">{t('panel.unlessReceived')}</span>
+            <span className="soft">
+              {t(detail.recovered ? 'recovered.unlessFiring' : 'panel.unlessReceived')}
+            </span>
           </Fact>
         </>
       )}

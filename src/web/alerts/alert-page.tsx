@@ -17,6 +17,7 @@ import { CopyLink } from '../ui/copy-link.tsx';
 import { EndBadge } from '../ui/expiry.tsx';
 import { ExternalLinks } from '../ui/external-links.tsx';
 import { BackLink } from '../ui/list/back-link.tsx';
+import { RecoveredBadge } from '../ui/recovered.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { Age, ClockTime, useClockText } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
@@ -90,6 +91,7 @@ function AlertDetails({ alert, at }: AlertProps): ReactElement {
           {severity !== '' && (
             <span className={`badge badge-${severityOf(labels)}`}>{visibleText(severity)}</span>
           )}{' '}
+          {!isOver && <RecoveredBadge of={alert.recovered} />}
           {isEndKnown && <EndBadge isExpired={latest?.expiry !== undefined} />}
         </h1>
         <p className="alert-says">{visibleText(annotations['summary'] ?? '')}</p>

@@ -11,12 +11,12 @@ import { TextField } from '../ui/form/fields.tsx';
 import { FormDialog } from '../ui/form/form.tsx';
 import { Icon } from '../ui/icons.tsx';
 
-/** Resolves a firing alert after confirmation. Renders nothing unless it is from an alert source. */
+/** Resolves a firing alert after confirmation. Renders nothing unless it has recovered or is from an alert source. */
 export function ResolveButton({ alert }: { readonly alert: AlertView }): ReactElement | null {
   const t = useT();
   const [source = ''] = (alert.annotations['source_alert_id'] ?? '').split('/');
   const { data: detail } = useAlert(source === '' ? '' : alert.fingerprint);
-  if (source === '') return null;
+  if (source === '' && alert.recovered === undefined) return null;
   return (
     <ActionButton
       on={{ alerts: detail?.isOwnPage ? [] : [alert], needsScope: true }}
@@ -39,6 +39,7 @@ function ResolveDialog({
   const t = useT();
   const [comment, setComment] = useState('');
   const name = visibleText(alert.labels['alertname'] ?? t('alerts.noName'));
+  const text = source === 'manual page' ? 'resolve.pageText' : 'resolve.text';
   const resolve = async (): Promise<string> => {
     await resolveAlert(alert.fingerprint, { comment: comment.trim(), startedBy: alert.startsAt });
     return t('named', { text: t('resolve.done'), name });
@@ -53,7 +54,7 @@ function ResolveDialog({
       <p className="dialog-text">
         <strong className="block">{name}</strong>
         <span className="soft">
-          {t(source === 'manual page' ? 'resolve.pageText' : 'resolve.text', {
+          {t(alert.recovered ? 'resolve.recoveredText' : text, {
             source: visibleText(source),
           })}
         </span>

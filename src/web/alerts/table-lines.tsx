@@ -8,6 +8,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { EscalateButton } from '../incident-actions/escalate-button.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { ExternalLinks } from '../ui/external-links.tsx';
+import { RecoveredBadge } from '../ui/recovered.tsx';
 import { Age } from '../ui/time.tsx';
 import { chosen, useAcknowledgeGroups } from './acknowledge-group.tsx';
 import { AlertPanel } from './alert-panel.tsx';
@@ -40,7 +41,11 @@ function widthsOf(group: AlertGroup): CSSProperties {
     return `minmax(0, ${Math.min(COLUMN_CHARS.max, Math.max(COLUMN_CHARS.min, letters))}fr)`;
   });
   const { active, total, acknowledged } = group.counts;
-  const hasBadges = active < total || acknowledged !== undefined || problemsOf(group).length > 0;
+  const hasBadges =
+    active < total ||
+    acknowledged !== undefined ||
+    problemsOf(group).length > 0 ||
+    group.alerts.some(({ recovered }) => recovered !== undefined);
   // Each row is a grid of its own, so no column may depend on its content.
   return { '--columns': [...widths, hasBadges ? '200px' : '70px'].join(' ') } as CSSProperties;
 }
@@ -142,6 +147,7 @@ export function AlertLine({
           {alert.muted.map((mute) => (
             <MuteBadge key={mute.by} mute={mute} />
           ))}
+          <RecoveredBadge of={alert.recovered} brief />
           {alert.acknowledged !== undefined && (
             <span className="badge badge-good">
               <Icon name="user-check" size={12} />

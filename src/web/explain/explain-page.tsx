@@ -10,6 +10,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { RouteTree } from '../routes/route-tree.tsx';
 import { TimelineView } from '../timeline/timeline-view.tsx';
 import { EndBadge } from '../ui/expiry.tsx';
+import { RecoveredBadge } from '../ui/recovered.tsx';
 import { LabelChip } from '../ui/labels.tsx';
 import { Empty, Loading } from '../ui/states.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
@@ -118,6 +119,8 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
         <div className="explain-head">
           {timeline?.expiry ? (
             <EndBadge isExpired />
+          ) : response.recovered ? (
+            <RecoveredBadge of={response.recovered} />
           ) : (
             <span className={`badge ${response.fires ? 'badge-critical' : ''}`}>
               {t(response.fires ? 'explain.fires' : 'explain.firesNot')}

@@ -75,6 +75,14 @@ function AlertRow({ row, review, view }: RowProps): ReactElement {
             <Icon name={isOpen ? 'down' : 'right'} size={13} />
             {name === '' ? <span className="soft">{t('review.noLabel')}</span> : visibleText(name)}
           </button>
+          {row.flapping && (
+            <small>
+              {t('review.flapping', {
+                n: row.flapping.flaps,
+                duration: `${row.flapping.keepFiringMs / 60_000}m`,
+              })}
+            </small>
+          )}
         </th>
         <Counts row={row} review={review} view={view} />
       </tr>

@@ -37,6 +37,7 @@ function differs(alert: Alert, previous: Alert | undefined, nowMs: number): bool
     alert.startsAtMs !== previous.startsAtMs ||
     alert.annotations !== previous.annotations ||
     alert.generatorUrl !== previous.generatorUrl ||
+    alert.recoveredAtMs !== previous.recoveredAtMs ||
     isResolvedAt(alert, nowMs) !== isResolvedAt(previous, nowMs)
   );
 }

@@ -33,12 +33,12 @@ export class SourceAlertsController {
   @Endpoint({
     summary: 'Resolve an alert from an alert source',
     description:
-      'The alert fires again if its source sends it again. The author of a manual page can resolve it outside their scope.',
+      'The alert fires again if its source sends it again. A recovered alert that `keep_firing` keeps firing may be from any sender. The author of a manual page can resolve it outside their scope.',
     role: 'responder',
     bodyLimits: EXT_BODY,
     errors: {
       404: 'The alert is not firing.',
-      409: 'The alert is not from an alert source, or has fired again since `startedBy`.',
+      409: 'The alert is neither from an alert source nor recovered, or has fired again since `startedBy`.',
     },
   })
   async resolve(
@@ -65,7 +65,7 @@ export class SourceAlertsController {
   #checkResolvable(alert: Alert | undefined): Alert {
     if (alert === undefined || isResolvedAt(alert, this.clock.now()))
       throw ApiError.withCode(404, 'firing alert not found').withReason({ type: 'notFiring' });
-    if (storedIdentity(alert) === '')
+    if (storedIdentity(alert) === '' && alert.recoveredAtMs === undefined)
       throw ApiError.withCode(
         409,
         'only alerts from an alert source can be resolved; silence this alert instead',

@@ -11,7 +11,7 @@ export class SourceAlertsService {
     private readonly audit: Audit,
   ) {}
 
-  /** The alert must be firing and from an alert source, and the client authorized. */
+  /** The alert must be firing and either recovered or from an alert source, and the client authorized. */
   async resolve(
     alert: Alert,
     { by, comment }: Readonly<Record<'by' | 'comment', string>>,

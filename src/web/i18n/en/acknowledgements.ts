@@ -13,7 +13,7 @@ export const acknowledgements = {
     'Otherwise, muted alerts notify if they still fire when the mute ends.',
   'acknowledge.includeNew': 'Include new alerts with the same name and severity',
   'acknowledge.includeNewText':
-    'They notify the first step but do not escalate, until the acknowledgement or this incident ends.',
+    'They notify the first step but do not escalate. The acknowledgement also ends when the whole group resolves.',
   'acknowledge.includesNew': 'Includes new alerts of this incident with {labels}',
   'acknowledge.includesNoMore': 'No longer includes new alerts',
   'acknowledge.includedCount': '{n} new alerts included',

@@ -101,6 +101,8 @@ export const alerts = {
   'who.unknown': 'Delivery unknown:',
 
   'resolve.pageText': 'Ends the page and its escalation.',
+  'resolve.recoveredText':
+    'The alert has recovered. If you resolve it now, its next firing starts a new incident.',
   'resolve.button': 'Resolve',
   'resolve.title': 'Resolve this alert?',
   'resolve.text':
@@ -211,6 +213,9 @@ export const alerts = {
   'panel.started': 'Started',
   'panel.updated': 'Last received',
   'panel.ends': 'Expires in',
+  'recovered.badge': 'recovered',
+  'recovered.text': 'recovered, resolves at {at}',
+  'recovered.unlessFiring': 'recovered; resolves unless it fires again',
   'panel.unlessReceived': 'unless received again',
   'panel.next': 'Notifications',
   'panel.internals': 'Integrations and timers',

@@ -19,6 +19,8 @@ export const review = {
   'review.noLabel': '(label not set)',
   'review.unconfirmed': '+{n} unknown',
   'review.acknowledged': '{n} of {of}',
+  'review.flapping':
+    'Flapped {n} times. Add a keep_firing rule with "for: {duration}", or extend its rule by {duration}.',
   'review.none': 'No alerts in this period',
   'review.limited': 'Showing the top {n} of {of} rows.',
   'review.latest': 'Showing the latest {n} of {of} firings.',

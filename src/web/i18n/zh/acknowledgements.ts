@@ -10,7 +10,8 @@ export const acknowledgements = {
   'acknowledge.includeMuted_one': '包含 1 条已屏蔽的告警',
   'acknowledge.includeMutedText': '否则，屏蔽结束时仍在触发的告警会照常通知。',
   'acknowledge.includeNew': '包含名称和严重程度相同的新告警',
-  'acknowledge.includeNewText': '在此确认或本次事件结束前，这些告警只通知第一个步骤，不再升级。',
+  'acknowledge.includeNewText':
+    '这些告警只通知第一个步骤，不再升级。整个分组恢复后，此确认也会结束。',
   'acknowledge.includesNew': '包含本次事件中带有 {labels} 的新告警',
   'acknowledge.includesNoMore': '不再包含新告警',
   'acknowledge.includedCount': '已包含 {n} 条新告警',

@@ -101,6 +101,7 @@ export const alerts = {
   'who.unknown': '送达结果未知：',
 
   'resolve.pageText': '结束此呼叫及其升级。',
+  'resolve.recoveredText': '此告警已恢复。如果现在结束它，再次触发时将开始新的事件。',
   'resolve.button': '标记恢复',
   'resolve.title': '将此告警标记为已恢复？',
   'resolve.text':
@@ -211,6 +212,9 @@ export const alerts = {
   'panel.started': '开始于',
   'panel.updated': '最近收到',
   'panel.ends': '距离过期',
+  'recovered.badge': '恢复观察中',
+  'recovered.text': '已恢复，将于 {at} 结束',
+  'recovered.unlessFiring': '（已恢复，若不再触发）',
   'panel.unlessReceived': '（若不再上报）',
   'panel.next': '通知',
   'panel.internals': '集成与计时器',

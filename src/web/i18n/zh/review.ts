@@ -18,6 +18,8 @@ export const review = {
   'review.noLabel': '（无此标签）',
   'review.unconfirmed': '+{n} 结果未知',
   'review.acknowledged': '{n} / {of}',
+  'review.flapping':
+    '抖动了 {n} 次。请添加 keep_firing 规则（for: {duration}），或将现有规则延长 {duration}。',
   'review.none': '此时间范围内没有告警',
   'review.limited': '共 {of} 行，仅显示前 {n} 行。',
   'review.latest': '共触发 {of} 次，仅显示最近 {n} 次。',
