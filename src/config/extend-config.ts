@@ -20,6 +20,7 @@ import {
 } from '../on-call/schedules/check.ts';
 import { checkSteps, missingFieldWarnings } from '../on-call/people/check.ts';
 import { expandContacts } from '../on-call/people/contacts.ts';
+import { withNamedEveryone } from '../on-call/people/everyone.ts';
 import { expandSteps } from '../on-call/people/steps.ts';
 import type { Config, SectionValues } from './config.ts';
 import { type EnvExpander, expandedValueMessage } from './expand-env.ts';
@@ -89,7 +90,9 @@ export function* extendConfig(
   };
   const given = ('value' in result ? result.value : undefined) ?? {};
   const join = pathResolver(directoryOf(texts));
-  const values = resolveSections(given, { main: config, mainFile, join, report }, reportReference);
+  const values = withNamedEveryone(
+    resolveSections(given, { main: config, mainFile, join, report }, reportReference),
+  );
   const defined = definedReceivers(values.receivers, config);
   const extensions = {
     ...values,

@@ -64,7 +64,7 @@ export const escalationStepSchema = model(
   'EscalationStep',
   "An item of a receiver's `escalation.steps`.",
   () => ({
-    kind: oneOf(['on call', 'backup', 'person', 'receiver']),
+    kind: oneOf(['on call', 'backup', 'everyone', 'person', 'receiver']),
     name: string('The schedule, person or receiver.'),
     method: optional(string()),
     rule: optional(

@@ -62,6 +62,11 @@ export class RecipientReader {
     };
   }
 
+  /** Whether the receiver is a part of a step with `to: everyone`. */
+  isEveryone(receiver: string): boolean {
+    return this.#generation.directory.steps.get(receiver)?.parts !== undefined;
+  }
+
   /** Undefined in a gap, and for a receiver without a schedule. */
   memberAt(receiver: string, atMs: number): string | undefined {
     const { roster } = this.#generation.onCall;

@@ -8,12 +8,18 @@ const MAX_STEPS = 20;
 
 /** The value of `to` that selects the schedule's backup. */
 export const BACKUP = 'backup';
+/** The value of `to` that selects all available members of the schedule, unless a person has this name. */
+export const EVERYONE = 'everyone';
+
+export const MISSING_SCHEDULE =
+  'missing schedule: set it in escalation or in the step, or name a person in to';
 
 export type StepTarget =
   | {
       readonly kind: 'schedule';
       readonly schedule: string;
       readonly next: boolean;
+      readonly isEveryone?: true;
       readonly method: string;
     }
   | { readonly kind: 'person'; readonly person: string; readonly method: string }
@@ -36,6 +42,8 @@ export interface ExpandedStep {
   readonly target: StepTarget | { readonly kind: 'fallback' };
   /** The receiver whose integrations the step uses, unless a schedule selects a member. */
   readonly integrationsFrom: string | undefined;
+  /** For a part of `to: everyone`: the IDs of all parts, including this one. */
+  readonly parts?: readonly string[];
   /** Only the fallback follows. */
   readonly isLast: boolean;
 }
@@ -85,12 +93,13 @@ function targetOf(
     return { kind: 'receiver', receiver };
   }
   if (method === '') report('missing by in step: expected a contact method, or set receiver');
+  // `checkSteps` reports a missing schedule, which a person named `everyone` does not need.
+  if (to === EVERYONE) return { kind: 'schedule', schedule, next: false, isEveryone: true, method };
   if (to !== undefined && to !== BACKUP) {
     if (given.schedule !== undefined)
       report('invalid step: expected either a person in to, or a schedule');
     return { kind: 'person', person: to, method };
   }
-  if (schedule === '')
-    report('missing schedule: set it in escalation or in the step, or name a person in to');
+  if (schedule === '') report(MISSING_SCHEDULE);
   return { kind: 'schedule', schedule, next: to === BACKUP, method };
 }

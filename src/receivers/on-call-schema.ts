@@ -10,6 +10,8 @@ export interface OnCallConfig {
   readonly next: boolean;
   /** Selects this person instead, or their replacement while they are absent. Set by a step with `to: PERSON`. */
   readonly person?: string;
+  /** Selects this member instead, while they are in a rotation and not absent. Set by a step with `to: everyone`. */
+  readonly member?: { readonly name: string; readonly unlessOnCall: boolean };
 }
 
 export function onCallSchema(): Schema<OnCallConfig | undefined> {

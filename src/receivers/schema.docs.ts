@@ -73,7 +73,10 @@ const stepDocs: SectionDocs = {
   intro: 'The first step accepts only `by`, `to`, `schedule` and `receiver`.',
   keys: {
     by: 'Name of the contact method. Required unless `receiver` is set.',
-    to: { text: '`backup`, or the name of a person.', defaultText: 'the person on call' },
+    to: {
+      text: '`backup`, `everyone`, or the name of a person.',
+      defaultText: 'the person on call',
+    },
     schedule: { text: 'Name of the schedule.', defaultText: "the escalation's" },
     ...followUpDocs.keys,
     unless: {

@@ -6,6 +6,7 @@ import type { LabelSet } from '../../labels/label-set.ts';
 import type { GroupReader } from '../../generation/group-reader.ts';
 import type { RecipientReader } from '../../generation/recipient-reader.ts';
 import type { FollowUpView, GroupStatus } from '../../contract/groups.ts';
+import { EVERYONE } from '../../receivers/escalation-schema.ts';
 import { recipientAt } from '../recipient-views.ts';
 import type { GroupMembers } from './group-members.ts';
 
@@ -69,6 +70,7 @@ function fieldOf(
 ): Pick<GroupStatus, 'followUps'> {
   const followUps = upcoming.map(({ rule, dueMs, alerts }): FollowUpView => ({
     ...recipientAt(recipients, rule.receiver, dueMs),
+    ...(recipients.isEveryone(rule.receiver) && { person: EVERYONE }),
     unless: rule.unless,
     dueAt: toTimestamp(dueMs),
     alerts,

@@ -132,6 +132,8 @@ export class StepGroups {
 
   #dueTest(incident: LiveIncident, step: Step): (alert: Alert) => boolean {
     const { acknowledgements, reassignments, clock } = this.#deps;
+    // A part of `to: everyone` that skips its member gets no group, which views would show as a gap.
+    if (this.#deps.onCall.skipsMember(step.route.options.receiver)) return () => false;
     const arrivalAtStep = arrivalsAt(incident, step, this.#deps);
     const nowMs = clock.now();
     return (alert) =>

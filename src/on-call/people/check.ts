@@ -2,10 +2,15 @@
 import { nearest } from '../../base/nearest.ts';
 import { type Issue, type Report, reportUnder } from '../../base/schema/schema.ts';
 import { checkIntervals } from '../../receivers/check-follow-ups.ts';
-import type { StepConfig, StepTarget } from '../../receivers/escalation-schema.ts';
+import {
+  MISSING_SCHEDULE,
+  type StepConfig,
+  type StepTarget,
+} from '../../receivers/escalation-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { membersOf, type ScheduleConfig } from '../schedules/schema.ts';
 import { fieldsOf } from './contacts.ts';
+import { isEveryone, MAX_EVERYONE_MEMBERS, rotationMembers } from './everyone.ts';
 import type { ContactMethod, Person } from './schema.ts';
 import { escalatesItself, handWrittenContact, type ReceiversByName } from './steps.ts';
 
@@ -116,7 +121,15 @@ function checkTarget(target: StepTarget, known: Known, report: Report): void {
   if (target.kind === 'receiver') check('receiver', target.receiver, known.receivers, 'receiver');
   else check('contact method', target.method, known.methods, 'by');
   if (target.kind === 'person') check('person', target.person, known.people, 'to');
-  if (target.kind === 'schedule') check('schedule', target.schedule, known.schedules, 'schedule');
+  if (target.kind !== 'schedule') return;
+  if (target.schedule === '') report(MISSING_SCHEDULE);
+  else check('schedule', target.schedule, known.schedules, 'schedule');
+  if (!isEveryone(target)) return;
+  const { length } = rotationMembers(known.schedules.get(target.schedule));
+  if (length > MAX_EVERYONE_MEMBERS)
+    report(`too many members for "to: everyone": ${length} (limit: ${MAX_EVERYONE_MEMBERS})`, {
+      path: ['to'],
+    });
 }
 
 function checkMembers(steps: readonly StepConfig[], known: Known, report: Report): void {

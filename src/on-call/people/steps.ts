@@ -4,6 +4,7 @@ import type { OnCallConfig } from '../../receivers/on-call-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { membersOf, type ScheduleConfig } from '../schedules/schema.ts';
 import { contactName } from './contacts.ts';
+import { type ChainStep, expandEveryone } from './everyone.ts';
 import type { Person } from './schema.ts';
 
 /** Above the 30-second peer wait of three replicas, and below one minute. */
@@ -64,7 +65,7 @@ function chainOf(
   receivers: ReceiversByName,
   schedules: ReadonlyMap<string, ScheduleConfig>,
 ): readonly ReceiverConfig[] {
-  const steps = withIds(team.name, given).map((step, index) =>
+  const steps = withIds(team.name, expandEveryone(given, schedules)).map((step, index) =>
     index > 0 && step.target.kind === 'receiver' && escalatesItself(step.target, receivers)
       ? { ...step, id: step.target.receiver, isGenerated: false }
       : { ...step, isGenerated: true },
@@ -84,17 +85,30 @@ function chainOf(
   const teamSchedules = given.flatMap(({ target }) =>
     target.kind === 'schedule' ? (schedules.get(target.schedule) ?? []) : [],
   );
-  const chain = steps.flatMap(({ id, target, isGenerated }, index) => {
+  const partsAt = Map.groupBy(steps, ({ everyoneAt }) => everyoneAt);
+  const chain = steps.flatMap((step, index) => {
+    const { id, target, isGenerated, everyoneAt } = step;
     if (!isGenerated) return [];
     const next = steps[index + 1];
-    const { onCall, integrationsFrom } = recipientOf(target, receivers, teamSchedules);
+    const { onCall, integrationsFrom } = recipientOf(step, receivers, teamSchedules);
     const receiver = index === 0 ? team : generated(id);
-    const rules = rulesTo(next?.rule && { ...next.rule, receiver: next.id }, fallback.id);
+    const parts = everyoneAt === undefined ? undefined : partsAt.get(everyoneAt);
+    const rule = next?.rule && { ...next.rule, receiver: next.id };
+    // Only the last part leads to the fallback.
+    const rules = rule && parts && parts.at(-1) !== step ? [rule] : rulesTo(rule, fallback.id);
+    const isLast = (parts?.at(-1) ?? step) === steps.at(-1);
     return {
       ...receiver,
       ...(onCall && { onCall }),
       followUps: rules,
-      step: { id, team: team.name, target, integrationsFrom, isLast: next === undefined },
+      step: {
+        id,
+        team: team.name,
+        target,
+        integrationsFrom,
+        isLast,
+        ...(parts && { parts: parts.map((each) => each.id) }),
+      },
     };
   });
   return [...chain, { ...generated(fallback.id), step: fallback }];
@@ -103,20 +117,21 @@ function chainOf(
 /** An ID depends on whom the step notifies, and how. Only steps that are equal in both are numbered. */
 function withIds(
   team: string,
-  steps: readonly StepConfig[],
-): readonly (StepConfig & { readonly id: string })[] {
+  steps: readonly ChainStep[],
+): readonly (ChainStep & { readonly id: string })[] {
   const counts = new Map<string, number>();
   return steps.map((step) => {
-    const name = `${team}/${nameOf(step.target)}`;
+    const name = `${team}/${nameOf(step)}`;
     const count = (counts.get(name) ?? 0) + 1;
     counts.set(name, count);
     return { ...step, id: count === 1 ? name : `${name}/${count}` };
   });
 }
 
-function nameOf(target: StepTarget): string {
+function nameOf({ target, member }: ChainStep): string {
   switch (target.kind) {
     case 'schedule':
+      if (member !== undefined) return `${target.method}/everyone:${target.schedule}/${member}`;
       return `${target.method}/${target.next ? 'backup' : 'on-call'}:${target.schedule}`;
     case 'person':
       return `${target.method}/person:${target.person}`;
@@ -126,7 +141,7 @@ function nameOf(target: StepTarget): string {
 }
 
 function recipientOf(
-  target: StepTarget,
+  { target, member, everyoneAt }: ChainStep,
   receivers: ReceiversByName,
   teamSchedules: readonly ScheduleConfig[],
 ): { readonly onCall?: OnCallConfig | undefined; readonly integrationsFrom?: string } {
@@ -137,6 +152,7 @@ function recipientOf(
           schedule: target.schedule,
           suffix: contactName('', target.method),
           next: target.next,
+          ...(member !== undefined && { member: { name: member, unlessOnCall: everyoneAt === 0 } }),
         },
       };
     case 'person': {

@@ -38,7 +38,10 @@ export function escalationDuties(
   for (const { name, escalation } of receivers) {
     if (escalation === undefined && laterSteps.has(name)) continue;
     const steps = [name, ...escalationChain(name, rules).map(({ rule }) => rule.receiver)];
-    const scheduled = steps.flatMap((step) => onCall.get(step) ?? []);
+    // `to: everyone` is meant to page the earlier people again.
+    const scheduled = steps
+      .flatMap((step) => onCall.get(step) ?? [])
+      .filter(({ config }) => config.member === undefined);
     const duties = dutiesOf(scheduled);
     if (duties.length < 2) continue;
     const fixedPeople = steps.flatMap((step) => {

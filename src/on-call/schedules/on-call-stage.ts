@@ -110,6 +110,12 @@ export class OnCallStage {
     return this.#integrationsOf(receiver, this.#memberOf(receiver));
   }
 
+  /** Whether the receiver is a part of `to: everyone` that pages nobody now. */
+  skipsMember(receiver: string): boolean {
+    const isPart = this.roster.receivers.get(receiver)?.config.member !== undefined;
+    return isPart && this.#memberOf(receiver) === undefined;
+  }
+
   /** When the receiver's member last changed, or -Infinity. */
   handoverAtMs(receiver: string): number {
     const { tracker, directory, clock } = this.#deps;

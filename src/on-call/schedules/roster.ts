@@ -3,7 +3,6 @@ import { DAY_MS } from '../../base/duration.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
-import type { OnCallConfig } from '../../receivers/on-call-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { type Absences, absencesOf, inheritedAbsences } from './absences.ts';
 import { type EscalationDuties, escalationDuties } from './escalation-duties.ts';
@@ -92,7 +91,7 @@ export class Roster {
       receivers.flatMap(({ name, onCall, step }) => {
         const schedule = onCall && this.schedules.get(onCall.schedule);
         if (onCall === undefined || schedule === undefined) return [];
-        const contacts = schedule.members
+        const contacts = (onCall.member ? [onCall.member.name] : schedule.members)
           .concat(onCall.person ?? [])
           .map((member) => [member, member + onCall.suffix] as const)
           .filter(([, contact]) => reachable.has(contact));
@@ -131,7 +130,7 @@ export class Roster {
     overrides = this.overridesOf(schedule.config.name),
   ): Generator<Coverage> {
     const receivers = (this.#bySchedule.get(schedule) ?? []).filter(
-      ({ config }) => config.person === undefined,
+      ({ config }) => (config.person ?? config.member) === undefined,
     );
     const ifReachable = (member: string | undefined, isBackup: boolean): string | undefined => {
       const ofRole = receivers.filter(({ config }) => config.next === isBackup);
@@ -230,15 +229,21 @@ export function replacesShift(
 }
 
 /** Undefined if the receiver notifies its own integrations. */
-export function notifiedMember(
-  { config, contacts }: OnCallReceiver,
-  segment: Segment,
-): string | undefined {
-  const member = selectedMember(config, segment);
-  return member !== undefined && contacts.has(member) ? member : undefined;
+export function notifiedMember(onCall: OnCallReceiver, segment: Segment): string | undefined {
+  const member = selectedMember(onCall, segment);
+  return member !== undefined && onCall.contacts.has(member) ? member : undefined;
 }
 
-function selectedMember({ next, person }: OnCallConfig, segment: Segment): string | undefined {
+function selectedMember(
+  { config, schedule }: OnCallReceiver,
+  segment: Segment,
+): string | undefined {
+  const { next, person, member } = config;
+  if (member !== undefined) {
+    const { name, unlessOnCall } = member;
+    const isSkipped = segment.replacements.has(name) || (unlessOnCall && segment.member === name);
+    return !isSkipped && schedule.isInRotation(name, segment.startsAtMs) ? name : undefined;
+  }
   if (person === undefined) return next ? segment.next : segment.member;
   return replacementOf(person, segment);
 }

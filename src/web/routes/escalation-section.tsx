@@ -47,7 +47,7 @@ function Steps({ steps }: { readonly steps: readonly ChainStep[] }): ReactElemen
 function Step({ rule, target }: Omit<ChainStep, 'next'>): ReactElement {
   const t = useT();
   const { kind, name, method } = target;
-  const who = kind === 'on call' || kind === 'backup' ? t(`escalation.${kind}`, { name }) : name;
+  const who = kind === 'person' || kind === 'receiver' ? name : t(`escalation.${kind}`, { name });
   return (
     <div className="node">
       <div className="node-head">

@@ -11,7 +11,11 @@ export function recipientsOf(
   { recipients }: GroupReader,
   nowMs: number,
 ): readonly Recipient[] {
-  const all = routes.map(({ options }) => recipientAt(recipients, options.receiver, nowMs));
+  const all = routes.flatMap(({ options: { receiver } }) => {
+    const recipient = recipientAt(recipients, receiver, nowMs);
+    const isSkipped = recipient.person === undefined && recipient.method !== undefined;
+    return isSkipped && recipients.isEveryone(receiver) ? [] : recipient;
+  });
   return [...new Map(all.map((each) => [recipientKey(each), each])).values()];
 }
 

@@ -71,6 +71,8 @@ export function* scheduleState(
   const isContradicted = computed?.member !== current?.member || computed?.next !== current?.next;
   const receivers = [...roster.receivers]
     .filter(([, onCall]) => onCall.schedule === schedule && !isContradicted)
+    // A part of `to: everyone` without a recipient is no gap.
+    .filter(([, { config }]) => config.member === undefined)
     .map(([receiver, onCall]) => receiverView(receiver, onCall, computed));
   const members = schedule.membersAt(atMs);
   const namedPeople = schedule.replaceableAt(atMs).filter((each) => !members.includes(each));

@@ -19,6 +19,7 @@ export const routes = {
   'routes.resolved': 'Also sends resolved alerts',
 
   'escalation.on call': 'On call for {name}',
+  'escalation.everyone': 'Everyone in {name}',
   'escalation.backup': 'Backup for {name}',
   'escalation.title': 'Escalation chains',
   'escalation.acknowledged': 'if not acknowledged within {time}',

@@ -19,6 +19,7 @@ export const routes = {
   'routes.resolved': '也通知已恢复的告警',
 
   'escalation.on call': '{name} 值班人',
+  'escalation.everyone': '{name} 全体成员',
   'escalation.backup': '{name} 备班人',
   'escalation.title': '升级链',
   'escalation.acknowledged': '{time}内未确认时',
