@@ -85,7 +85,12 @@ function chainOf(
   const teamSchedules = given.flatMap(({ target }) =>
     target.kind === 'schedule' ? (schedules.get(target.schedule) ?? []) : [],
   );
-  const partsAt = Map.groupBy(steps, ({ everyoneAt }) => everyoneAt);
+  const partsAt = new Map(
+    Array.from(
+      Map.groupBy(steps, ({ everyoneAt }) => everyoneAt),
+      ([at, parts]) => [at, parts.map(({ id }) => id)],
+    ),
+  );
   const chain = steps.flatMap((step, index) => {
     const { id, target, isGenerated, everyoneAt } = step;
     if (!isGenerated) return [];
@@ -95,8 +100,8 @@ function chainOf(
     const parts = everyoneAt === undefined ? undefined : partsAt.get(everyoneAt);
     const rule = next?.rule && { ...next.rule, receiver: next.id };
     // Only the last part leads to the fallback.
-    const rules = rule && parts && parts.at(-1) !== step ? [rule] : rulesTo(rule, fallback.id);
-    const isLast = (parts?.at(-1) ?? step) === steps.at(-1);
+    const rules = rule && parts && parts.at(-1) !== id ? [rule] : rulesTo(rule, fallback.id);
+    const isLast = (parts?.at(-1) ?? id) === steps.at(-1)?.id;
     return {
       ...receiver,
       ...(onCall && { onCall }),
@@ -107,7 +112,7 @@ function chainOf(
         target,
         integrationsFrom,
         isLast,
-        ...(parts && { parts: parts.map((each) => each.id) }),
+        ...(parts && { parts }),
       },
     };
   });

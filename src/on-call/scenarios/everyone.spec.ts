@@ -1,6 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Caller } from '../../api/access/caller.ts';
+import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
 import { Engine } from '../../app/testing/engine.ts';
+import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { stub } from '../../base/testing/stub.ts';
 import { deliveryName, recipientName } from '../../contract/recipient-names.ts';
 import { ExplainService } from '../../explain/explain.service.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
@@ -138,6 +142,23 @@ describe('a step to everyone', () => {
     );
   });
 
+  it('skips the user who escalates to it, who does not count as reached', async () => {
+    const engine = await start();
+    await engine.override('ops', 'alice', HOUR_MS, 'carol');
+    engine.cut('bob/call');
+    engine.fire('A');
+    await engine.until('02:01');
+    const service = engine.app.get(EscalationsService);
+    const alerts = engine.store.snapshot();
+    const { id, recipients } = await engine.settle(service.preview(alerts, 'alice'));
+    expect(recipients.map(recipientName)).toEqual(['bob (call)']);
+    const request = { preview: id, by: 'alice', authorize: () => undefined };
+    const caller = stub<Caller>({ identity: undefined, address: undefined });
+    await engine.settle(service.escalate(alerts, request, caller));
+    await engine.until('02:04');
+    expect(engine.notified).toEqual([EMAIL, '02:01:45 ops A']);
+  });
+
   it('is forecast as a whole, and explained without its absent members', async () => {
     const engine = await start();
     const explain = async (time: string) => {
@@ -164,5 +185,22 @@ describe('a step to everyone', () => {
       ...calls('02:05:30', 'alice', 'carol'),
       expect.stringMatching(/^02:10:.. bob\/call A$/),
     ]);
+  });
+});
+
+describe('a call to everyone on three replicas', () => {
+  const steps = `steps: &steps [{ by: email }, { after: 1m, by: call, to: everyone }, { after: 1h, by: call, to: erin }]\n`;
+  const edit = (text: string): string =>
+    text.replace(/steps: &steps\n(?: {8}- .*\n)+/, steps).replace(', carol, dave]', ']');
+
+  it.each([
+    ['is delivered if one phone rings', 'hang up', 2],
+    ['moves on if no phone rings', 'failed', 3],
+  ] as const)('%s', async (_, behavior, people) => {
+    const team = await ExampleTeam.start({ edit });
+    team.twilio.behaviors.set(ALICE, behavior).set(BOB, 'failed');
+    team.fire('Outage');
+    await team.cluster.advance(4 * MINUTE_MS);
+    expect(new Set(team.twilio.calls.map(({ to }) => to)).size).toBe(people);
   });
 });
