@@ -230,9 +230,13 @@ export function extensionsText(plan: Plan, isRolledOut: boolean): string {
     return { name: `maintenance-${i}`, matchers, starts_at, ends_at };
   });
   const escalation = escalationKeys(plan);
+  const { keepFiringMs } = plan.settings;
   return JSON.stringify({
     sources: [{ name: SOURCE_NAME, kind: 'alertmanager' }],
     expected_alerts: plan.heartbeatOutages.length > 0 ? [heartbeat] : [],
+    ...(keepFiringMs !== undefined && {
+      keep_firing: [{ matchers: ['alertname!="Watchdog"'], for: `${keepFiringMs}ms` }],
+    }),
     silences,
     ...escalation,
     receivers: [...escalation.receivers, ...smsReceivers(plan)],

@@ -1,6 +1,7 @@
 // What the specs that run plans share.
 import { jest } from '@jest/globals';
 import type { Overrides } from './mutations.ts';
+import type { Feature } from './plan/features.ts';
 import { generatePlan } from './plan/generate.ts';
 import type { Plan } from './plan/plan.ts';
 import { printOutcome } from './report.ts';
@@ -25,7 +26,11 @@ export function runSteadily(plan: Plan, overrides?: Overrides): Promise<Outcome>
 }
 
 /** The violations of a seed and their reduced plan; empty if it has none. */
-export async function failureOf(seed: number, database: boolean): Promise<string> {
-  const outcome = await run(generatePlan(seed, { database }));
+export async function failureOf(
+  seed: number,
+  database: boolean,
+  added: readonly Feature[] = [],
+): Promise<string> {
+  const outcome = await run(generatePlan(seed, { database, with: added }));
   return outcome.violations.length === 0 ? '' : printOutcome(await shrink(outcome, run), false);
 }

@@ -12,6 +12,7 @@ import { checkEarlyNotifications } from './early-notifications.ts';
 import { checkEarlySteps } from './early-steps.ts';
 import { checkFalseNotifications } from './false-notifications.ts';
 import type { Finding, FindingKind } from './finding.ts';
+import { withKeptAlerts } from './keep-firing.ts';
 import { checkLateSteps } from './late-steps.ts';
 import { checkLeftovers } from './leftovers.ts';
 import { checkMail } from './mail.ts';
@@ -45,7 +46,8 @@ const TRANSIENT: readonly FindingKind[] = [
 ];
 
 /** Compares what the receivers got with what the clients posted. Returns the findings in order of time. */
-export function judge(observations: Observations, timelines?: TimelineReading): Finding[] {
+export function judge(observed: Observations, timelines?: TimelineReading): Finding[] {
+  const observations = withKeptAlerts(observed);
   const contract = new Contract(observations);
   const conditions = new Conditions(observations, contract);
   const alerts = alertHistories({ ...observations, contract, conditions });

@@ -56,6 +56,8 @@ const WORKLOAD = {
   hangs: 0.3,
   'lost-disks': 0.6,
   'late-disks': 0.3,
+  // Only with `--with`, because 0.14.0 rejects the key in a comparison.
+  'keep-firing': 0,
 } as const;
 
 /** What differs for a seed with at most one fault. */

@@ -4,7 +4,9 @@ import ts from 'typescript';
 import { generatePlan } from './generate.ts';
 import { alertsOf, type Plan } from './plan.ts';
 
-const PLANS = Array.from({ length: 1000 }, (_, i) => generatePlan(i, { database: i % 4 > 1 }));
+const PLANS = Array.from({ length: 1000 }, (_, i) =>
+  generatePlan(i, { database: i % 4 > 1, with: i % 10 === 0 ? ['keep-firing'] : [] }),
+);
 
 const file = join(import.meta.dirname, 'plan.ts');
 const program = ts.createProgram([file], { strict: true, types: [], lib: ['lib.es5.d.ts'] });

@@ -13,6 +13,8 @@ export interface Settings {
   readonly escalation?: { readonly by: 'follow-ups' | 'steps' | 'calls'; readonly afterMs: number };
   /** `acknowledge.for`. Without it, an acknowledgement outlasts the run. */
   readonly acknowledgeForMs?: number;
+  /** A `keep_firing` rule for all alerts except the heartbeat. */
+  readonly keepFiringMs?: number;
   /** Sets `send_resolved: false` for the team's second integration. */
   readonly omitsResolved?: boolean;
   /** Leaves that setting out, because it is the default of a chat and of email. Needs `omitsResolved`. */
