@@ -1,5 +1,5 @@
 import { type Role, ROLES } from '../contract/roles.ts';
-import { implies, impliesAll } from '../labels/matchers/implication.ts';
+import { implies, impliesAll, pinnedValues } from '../labels/matchers/implication.ts';
 import { type Matcher, matchesAll } from '../labels/matchers/matcher.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { Grant } from './schema.ts';
@@ -14,6 +14,14 @@ const INCLUDED_ROLES: Readonly<Record<Role, readonly Role[]>> = {
 
 function includesRole(role: Role, wanted: Role): boolean {
   return role === wanted || INCLUDED_ROLES[role].includes(wanted);
+}
+
+/** The matchers on each label for which no value satisfies both them and the scope. */
+function conflicting(matchers: readonly Matcher[], scope: readonly Matcher[]): readonly Matcher[] {
+  const names = new Set(scope.map(({ name }) => name));
+  const both = [...matchers, ...scope];
+  const impossible = new Set([...names].filter((name) => pinnedValues(both, name)?.length === 0));
+  return matchers.filter(({ name }) => impossible.has(name));
 }
 
 /** The subjects that have at least one of the `wanted` roles. */
@@ -59,9 +67,19 @@ export class Permissions {
     return this.#scopes.some((scope) => impliesAll(matchers, scope));
   }
 
-  /** For each grant, the matchers that would bring `matchers` into its scope, such as `team="db" or team="web"`. */
+  /** Those of `matchers` that rule out the grants. Empty if adding matchers can bring them into a scope. */
+  conflictsOf(matchers: readonly Matcher[]): readonly Matcher[] {
+    const conflicts = this.#scopes.map((scope) => conflicting(matchers, scope));
+    return conflicts.some(({ length }) => length === 0) ? [] : [...new Set(conflicts.flat())];
+  }
+
+  /**
+   * For each grant, the matchers that would bring `matchers` into its scope, such as `team="db" or team="web"`. Omits the
+   * grants that they contradict, unless that leaves none.
+   */
   describeMissing(matchers: readonly Matcher[] = []): string {
-    const missing = this.#scopes.map((scope) =>
+    const possible = this.#scopes.filter((scope) => conflicting(matchers, scope).length === 0);
+    const missing = (possible.length > 0 ? possible : this.#scopes).map((scope) =>
       scope.filter((required) => !implies(matchers, required)).join(', '),
     );
     return [...new Set(missing)].join(' or ');

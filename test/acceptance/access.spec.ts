@@ -425,6 +425,15 @@ describe('silences', () => {
     ]);
   });
 
+  it("of another team's alert are rejected with the team to ask", async () => {
+    const body = silenceBody([DISK, equal('team', 'web')]);
+    const { status, text } = await dba('POST', '/api/v2/silences', body);
+    expect([status, JSON.parse(text)]).toEqual([
+      403,
+      'silence is outside your scope: ask a responder for team="web" or an admin to create it; you can silence only alerts with team="db", even after a reassignment',
+    ]);
+  });
+
   const inDays = (days: number): string => new Date(Date.now() + days * DAY_MS).toISOString();
   const soon = inDays(0.5);
   const retraction = { 'tocsin/retracted': `${inDays(0)} ${inDays(999)} ${soon}` };

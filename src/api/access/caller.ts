@@ -94,7 +94,7 @@ export class Caller {
     if (scope !== undefined && outside !== undefined)
       throw this.#reject(
         403,
-        `silence is outside your scope: add ${scope.describeMissing(outside)}`,
+        `silence is outside your scope: ${silenceAdvice(scope, outside)}`,
       ).withReason({ type: 'silenceScope' });
     const violation = this.rules && violatedRule(this.rules, { ...draft, matcherSets }, nowMs);
     if (violation !== undefined)
@@ -188,4 +188,11 @@ export class Caller {
       throw this.#reject(400, `invalid silence: ${messageOf(error)}`);
     }
   }
+}
+
+/** Adding a matcher that contradicts the silence's own would make it mute nothing. */
+function silenceAdvice(scope: Permissions, matchers: readonly Matcher[]): string {
+  const owner = scope.conflictsOf(matchers).join(', ');
+  if (owner === '') return `add ${scope.describeMissing(matchers)}`;
+  return `ask a responder for ${owner} or an admin to create it; you can silence only alerts with ${scope.describeMissing()}, even after a reassignment`;
 }

@@ -52,6 +52,14 @@ export function withGrant(
   return [...matchers, ...(scope ?? []).filter((required) => !mayImply(matchers, required))];
 }
 
+/** Those of `matchers` that rule out the grants, such as another team's label. Empty if adding matchers can satisfy one. */
+export function conflictsOf(scopes: readonly Matchers[], matchers: Matchers): Matchers {
+  const conflicts = scopes.map((scope) =>
+    matchers.filter((matcher) => scope.some((required) => contradicts([matcher], required))),
+  );
+  return conflicts.some(({ length }) => length === 0) ? [] : [...new Set(conflicts.flat())];
+}
+
 function mayImply(matchers: Matchers, required: Matcher): boolean {
   const isPinned = matchers.some(
     ({ name, operator, value }) =>

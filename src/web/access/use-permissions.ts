@@ -1,11 +1,12 @@
 import type { Labels } from '../../contract/common.ts';
 import type { Reassigned } from '../../contract/reassignments.ts';
 import type { MeResponse } from '../../contract/status.ts';
-import { formatMatcher, type Matcher } from '../base/matchers.ts';
+import { formatMatcher, type Matcher, matchersOf } from '../base/matchers.ts';
 import { pageDefaults } from '../base/page-defaults.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
 import {
+  conflictsOf,
   coversAlert,
   coversSilence,
   grantedScopes,
@@ -50,11 +51,21 @@ export function usePermissions(): Permissions {
     if (scopes.length === 0)
       return t(me?.user === undefined ? 'access.needsSignIn' : 'access.needsRole');
     if (scopeText === undefined) return undefined;
-    const isAssignee = ({ reassigned }: Reassignable): boolean =>
-      !needsScope && reassigned?.people.includes(me?.person ?? '') === true;
+    const isHeld = ({ reassigned }: Reassignable): boolean =>
+      reassigned?.people.includes(me?.person ?? '') === true;
+    const isAssignee = (each: Reassignable): boolean => !needsScope && isHeld(each);
     const isOutside = group !== undefined && !isAssignee(group) && !mayCoverGroup(scopes, group);
-    if (isOutside || !alerts.every((each) => isAssignee(each) || coversAlert(scopes, each.labels)))
-      return t('access.alertOutside', { scope: scopeText });
+    if (
+      isOutside ||
+      !alerts.every((each) => isAssignee(each) || coversAlert(scopes, each.labels))
+    ) {
+      const held = needsScope ? [group ?? [], alerts].flat().find(isHeld) : undefined;
+      if (held === undefined) return t('access.alertOutside', { scope: scopeText });
+      const owner = conflictsOf(scopes, matchersOf({ ...group?.shared, ...held.labels }));
+      return owner.length === 0
+        ? t('access.reassignedUnowned')
+        : t('access.reassigned', { owner: owner.map(formatMatcher).join(', ') });
+    }
     if (!matcherSets.every((matchers) => coversSilence(scopes, matchers)))
       return t('access.silenceOutside', { scope: scopeText });
     return undefined;

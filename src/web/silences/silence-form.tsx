@@ -133,6 +133,7 @@ function Fields({
   return (
     <>
       <SilenceLimits
+        matchers={affected.matchers}
         isForbidden={affected.matchers.length > 0 && affected.preview.data?.forbidden}
       />
       <MatcherFields

@@ -27,10 +27,15 @@ export const access = {
   'access.needsSignIn': 'Sign in to do this.',
   'access.needsRole': 'You need the responder role to do this.',
   'access.alertOutside': 'You can act only on alerts with {scope}.',
+  'access.reassigned':
+    'You can acknowledge this reassigned alert. To silence or resolve it, ask a responder for {owner} or an admin.',
+  'access.reassignedUnowned':
+    'You can acknowledge this reassigned alert. To silence or resolve it, ask an admin.',
   'access.silenceOutside': 'You can create and change only silences with {scope}.',
   'rejected.forbidden': 'You do not have permission to do this.',
   'access.form.forbidden': 'You may not create a silence with these matchers.',
   'access.form.scope': 'Your silences must include {scope}.',
+  'access.form.owner': 'To silence these alerts, ask a responder for {owner} or an admin.',
   'access.form.duration': 'Maximum duration: {time}.',
   'access.form.labels': 'An exact value for {labels} is required.',
   'access.form.comment': 'The comment must match the regular expression {pattern}',
