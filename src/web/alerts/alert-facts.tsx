@@ -85,7 +85,7 @@ export function Facts({
           <Fact name={t('panel.updated')}>
             <TimeAgo at={detail.updatedAt} />
           </Fact>
-          <Fact name={t('panel.ends')}>
+          <Fact name={t(detail.recovered ? 'recovered.ends' : 'panel.ends')}>
             <Countdown to={detail.endsAt} />{' '}
             <span className="soft">
               {t(detail.recovered ? 'recovered.unlessFiring' : 'panel.unlessReceived')}

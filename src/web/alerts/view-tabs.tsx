@@ -4,13 +4,15 @@ import { parseHash } from '../base/hash-route.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useAlertTotals } from '../queries/alerts.ts';
 import { useCount, useT } from '../i18n/i18n.tsx';
+import { ownFirst } from '../on-call/own-first.ts';
 import { Icon } from '../ui/icons.tsx';
 import { Popup } from '../ui/popup.tsx';
 import { alertsHref, readAlertsView, DEFAULT_VIEW, type AlertsView } from './alerts-url.ts';
 import { type SavedView, useSavedViews } from './saved-views.ts';
 import { useListing } from './use-listing.ts';
+import { useOwnViews } from './use-own-views.ts';
 
-/** Saved views as tabs with alert counts. Renders nothing if there are none. */
+/** Saved views as tabs with alert counts, those of the user's teams first. Renders nothing if there are none. */
 export function ViewTabs({ view }: { readonly view: AlertsView }): ReactElement | null {
   const t = useT();
   const { views, start, remove, startWith } = useSavedViews();
@@ -21,9 +23,7 @@ export function ViewTabs({ view }: { readonly view: AlertsView }): ReactElement 
   return (
     <nav className="views" aria-label={t('views.title')}>
       <Tab of={{ name: t('views.all'), href: alertsHref(DEFAULT_VIEW) }} here={here} />
-      {views.map((one) => (
-        <Tab key={one.name} of={one} here={here} />
-      ))}
+      <SavedTabs views={views} here={here} />
       {current !== undefined && (
         <span className="views-tools">
           <button
@@ -45,6 +45,19 @@ export function ViewTabs({ view }: { readonly view: AlertsView }): ReactElement 
       )}
     </nav>
   );
+}
+
+function SavedTabs({
+  views,
+  here,
+}: {
+  readonly views: readonly SavedView[];
+  readonly here: string;
+}): readonly ReactElement[] {
+  const own = useOwnViews();
+  return ownFirst(views, ({ name }) => own.includes(name)).map((one) => (
+    <Tab key={one.name} of={one} here={here} />
+  ));
 }
 
 function Tab({ of, here }: { readonly of: SavedView; readonly here: string }): ReactElement {

@@ -35,6 +35,16 @@ export function useSchedules(): UseQueryResult<SchedulesResponse> {
   });
 }
 
+/** For the members, which only a reload changes. With hundreds of teams, polling would be expensive. */
+export function useSchedulesOnce(enabled: boolean): UseQueryResult<SchedulesResponse> {
+  return useQuery({
+    queryKey: ['schedules'],
+    enabled,
+    staleTime: Infinity,
+    queryFn: ({ signal }) => getJson<SchedulesResponse>(`${EXT}/schedules`, {}, signal),
+  });
+}
+
 /** From now, for at least four weeks, or for 90 days if `isLong`. */
 export function useShifts(schedule: string, isLong: boolean): UseQueryResult<ShiftsResponse> {
   return useQuery({

@@ -3,6 +3,8 @@ export const onCall = {
   'onCall.now': 'On call now',
   'onCall.nobody': 'Nobody on call',
   'onCall.handover': 'Next on call',
+  'onCall.filter': 'Filter by schedule or member',
+  'onCall.noMatch': 'No matching schedules',
   'onCall.backup': 'Backup',
   'onCall.receivers': 'Receivers',
   'onCall.unused': 'No receiver uses this schedule',

@@ -3,6 +3,8 @@ export const onCall = {
   'onCall.now': '当前值班',
   'onCall.nobody': '无人值班',
   'onCall.handover': '下一班',
+  'onCall.filter': '按值班表或成员筛选',
+  'onCall.noMatch': '没有匹配的值班表',
   'onCall.backup': '备班',
   'onCall.receivers': '接收者',
   'onCall.unused': '没有接收者使用此值班表',
