@@ -113,7 +113,7 @@ describe('tocsin test', () => {
   it('passes the tests of the on-call example', async () => {
     const args = ['test', 'config/on-call/on-call.test.yml'];
     const { code, out } = await runTestCli(args, { runTestFile });
-    expect(out).toContain('7 passed, 0 failed');
+    expect(out).toContain('8 passed, 0 failed');
     expect(code).toBe(0);
   });
 
