@@ -262,7 +262,7 @@ describe.each(TRANSPORTS)('keep_firing in a cluster with %s', (transport) => {
     };
 
     it.each(Object.entries(faults))('calls the backup on time after %s', async (_, fault) => {
-      const team = await ExampleTeam.start({ transport });
+      const team = await ExampleTeam.start({ transport, keepsFiring: true });
       const { cluster } = team;
       team.twilio.behaviors.set(ALICE, 'hang up');
       const beganMs = cluster.nowMs;

@@ -27,6 +27,8 @@ const exampleFile = (name: string): string => readFileSync(`config/on-call/${nam
 interface TeamOptions {
   readonly transport?: (typeof TRANSPORTS)[number];
   readonly replicas?: readonly string[];
+  /** Applies the example's `keep_firing`. By default, alerts resolve when a spec resolves them. */
+  readonly keepsFiring?: boolean;
   /** Changes the text of the extensions file. */
   readonly edit?: (extensions: string) => string;
   readonly editMain?: (main: string) => string;
@@ -51,11 +53,13 @@ export class ExampleTeam {
   static async start({
     transport = TRANSPORTS[0],
     replicas = ['a', 'b', 'c'],
+    keepsFiring = false,
     edit = (text) => text,
     editMain = (text) => text,
   }: TeamOptions = {}): Promise<ExampleTeam> {
     const main = editMain(exampleFile('alertmanager.yml'));
-    const extensions = edit(exampleFile('extensions.yml'));
+    const example = exampleFile('extensions.yml');
+    const extensions = edit(keepsFiring ? example : example.replace(/^keep_firing:.*\n/m, ''));
     const files = { main, extensions };
     const team = new ExampleTeam(new TestCluster(transport, files), files);
     // 520 weeks after the start of the rotation.

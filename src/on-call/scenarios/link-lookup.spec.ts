@@ -136,6 +136,17 @@ describe('a link from before a route edit', () => {
   });
 });
 
+it('says on a link that an alert has recovered, and when keep_firing resolves it', async () => {
+  const [team, browser] = await paged();
+  await team.reload((text) =>
+    text.replace('compact: true', `$&\nkeep_firing: [{ matchers: [alertname=Down], for: 5m }]`),
+  );
+  post(team, ['db-1'], 0);
+  await team.cluster.advance(2 * MINUTE_MS);
+  await browser.load();
+  expect(browser.html).toMatch(/recovered, resolves in [23] min/);
+});
+
 describe('a link without firing alerts', () => {
   it('names the ended alert, also after the store has collected it', async () => {
     const [team, browser] = await paged();
