@@ -85,6 +85,22 @@ describe('tocsin test', () => {
     });
   });
 
+  it('compares the shift notices of a schedule only if the test lists one of them', async () => {
+    const schedule = (name: string): string =>
+      `{ name: ${name}, location: UTC, rotations: [{ start: '2026-01-06T09:00', members: [${name}] }], notices: [{ name: early, before: 3d }, { name: late, before: 2d }] }`;
+    const extensions = `schedules: [${schedule('ops')}, ${schedule('db-chat')}]`;
+    const run = (...notices: readonly string[]): Promise<CliResult> => {
+      const listed = notices.map((name) => `{ receiver: ops, firing: ['notice:${name}'] }`);
+      const lines = ["start: '2026-01-03T08:00:00Z'", 'until: 2d', `expect: [${listed.join()}]`];
+      return runFiles(fileOf(lines, extensions));
+    };
+    expect(await run()).toMatchObject({ code: 0 });
+    expect(await run('early', 'late')).toMatchObject({ code: 0 });
+    expect((await run('early')).out.match(/unexpected: .*/g)).toEqual([
+      'unexpected: { at: 1d1h, receiver: ops, firing: ["notice:late"] }',
+    ]);
+  });
+
   it('passes the example in the reference of schedules, and fails on another member', async () => {
     const page = readFileSync('docs/reference/schedules.md', 'utf8');
     const examples = Array.from(page.matchAll(/^```yaml\n(.*?)^```/gms), ([, text = '']) => text);

@@ -7,6 +7,8 @@ export interface Difference extends NotificationFailure {
 
 export interface SentNotification extends TestNotification {
   readonly atMs: number;
+  /** Set for a shift notice. */
+  readonly schedule?: string;
 }
 
 /**
@@ -38,6 +40,21 @@ export function compareNotifications(
   for (const notification of [...unmatched.values()].flat())
     differences.push({ kind: 'unexpected', notification, index: undefined });
   return differences.sort((a, b) => timeOf(a) - timeOf(b));
+}
+
+/** Omits the shift notices of the schedules from which `expected` lists none, so that a test is independent of other teams. */
+export function withoutUnlistedNotices(
+  expected: readonly TestNotification[],
+  actual: readonly SentNotification[],
+): readonly SentNotification[] {
+  const unmatched = Map.groupBy(actual, contentOf);
+  const listed = new Set<string | undefined>();
+  for (const wanted of expected) {
+    const candidates = unmatched.get(contentOf(wanted)) ?? [];
+    const index = candidates.findIndex(({ atMs }) => atMs === wanted.atMs);
+    listed.add(candidates.splice(Math.max(index, 0), 1)[0]?.schedule);
+  }
+  return actual.filter(({ schedule }) => schedule === undefined || listed.has(schedule));
 }
 
 /** Equal for notifications that differ only in their time. */

@@ -76,9 +76,13 @@ export class RecordingReceivers implements NotifierAdapter {
         .map(({ alert }) => this.#nameOf(alert.labels))
         .sort();
     const atMs = Math.floor(this.#clock.monotonic());
+    const notice = alerts.find(
+      ({ alert }) => noticeNameOf(alert.labels) === this.#nameOf(alert.labels),
+    );
     const sent = {
       atMs,
       ...recipient,
+      ...(notice && { schedule: notice.alert.labels.get('schedule') }),
       firing: namesOf('firing'),
       resolved: namesOf('resolved'),
     };

@@ -9,6 +9,7 @@ import {
   compareNotifications,
   type SentNotification,
   symmetricDifference,
+  withoutUnlistedNotices,
 } from './compare.ts';
 import { loadTestFile } from './load.ts';
 import { Scenario, ScenarioError, type ScenarioOptions } from './scenario.ts';
@@ -78,7 +79,8 @@ async function checkTest(
   { options, locate }: TestContext,
 ): Promise<Pick<TestResult, 'failures' | 'explanation'>> {
   const misrouted = routingFailures(test, routing);
-  const differences = compareNotifications(test.expect ?? [], notifications);
+  const { expect = [] } = test;
+  const differences = compareNotifications(expect, withoutUnlistedNotices(expect, notifications));
   const failures = [
     ...misrouted.map((each) => ({ ...each, location: locate('alerts', each.alert, 'receivers') })),
     ...differences.map(({ index, ...each }) => ({
