@@ -29,7 +29,11 @@ function publish(version: string, texts: Texts, link = '..data'): void {
 }
 
 async function read(options: Partial<DirectoryOptions> = {}, directory = ''): Promise<string[]> {
-  const files = await readYamlDirectory(join(root, directory), { maxLength: 100, ...options });
+  const { files, unreadable } = await readYamlDirectory(join(root, directory), {
+    maxLength: 100,
+    ...options,
+  });
+  if (unreadable[0] !== undefined) throw unreadable[0].error;
   return files.map(({ file, text }) => `${file.replace(`${root}/`, '')}=${text}`);
 }
 
@@ -77,6 +81,36 @@ describe('readYamlDirectory', () => {
     write({ 'a.yml': 'a'.repeat(304) });
     const options = { read: () => Promise.reject(new Error('the file was read')) };
     await expect(read(options)).rejects.toThrow(/a\.yml: file too large: expected at most 100 /);
+  });
+
+  it('reads the other files if one is unreadable or too large', async () => {
+    write({ 'a.yml': 'a'.repeat(11), 'c.yml': '3' });
+    symlinkSync('gone', join(root, 'b.yml'));
+    const { files, unreadable } = await readYamlDirectory(root, { maxLength: 10 });
+    expect(files).toEqual([{ file: join(root, 'c.yml'), text: '3' }]);
+    expect(unreadable.map(({ file }) => basename(file))).toEqual(['a.yml', 'b.yml']);
+  });
+
+  it.each([
+    ['a directory', ''],
+    ['a ConfigMap', '..1'],
+  ])('lists the skipped entries of %s that look like configuration', async (_title, version) => {
+    const harmless = ['a.yml~', '#a.yml#', '.a.yml.swp', 'a.yml.bak', 'a.yml.dpkg-old', 'link.key'];
+    write(
+      Object.fromEntries(['a.yml', 'b.yml.txt', ...harmless].map((name) => [name, ''])),
+      version,
+    );
+    write({ 'on-call.yaml': '' }, join(version, 'db/eu'));
+    write({ 'db.test.yml': '' }, join(version, 'tests'));
+    write({ 'ci.yml': '' }, join(version, '.github'));
+    write({ token: '' }, join(version, 'secrets'));
+    symlinkSync('db', join(root, version, 'link'));
+    if (version !== '') publish(version, {});
+    expect((await readYamlDirectory(root, { maxLength: 100 })).skipped).toEqual([
+      { file: join(root, 'b.yml.txt'), kind: 'suffix' },
+      { file: join(root, 'db'), kind: 'subdirectory' },
+      { file: join(root, 'link'), kind: 'subdirectory' },
+    ]);
   });
 
   it('limits characters, not bytes', async () => {

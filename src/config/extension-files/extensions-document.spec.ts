@@ -52,6 +52,20 @@ function errorOf(texts: Texts): string {
   return 'no error';
 }
 
+describe('skipped files', () => {
+  it('warns about the skipped entries and the empty files of a directory', () => {
+    const extensions = {
+      ...directoryOf({ ...TEAMS, later: '# To do\n' }),
+      skipped: [{ file: 'teams/eu', kind: 'subdirectory' }] as const,
+    };
+    const { warnings } = loadConfig({ text: MAIN, file: 'main.yml', mode: 'fallback', extensions });
+    expect(warnings.map(formatWarning)).toEqual([
+      expect.stringMatching(/^teams\/eu:1:1: subdirectories are not read.*\[file_skipped]$/),
+      expect.stringMatching(/^teams\/later.yml:1:1: file has no settings.*\[file_skipped]$/),
+    ]);
+  });
+});
+
 describe('a directory of extensions files', () => {
   it('concatenates lists, merges sections, and resolves paths from the directory', () => {
     const { extensions } = load(TEAMS).config;

@@ -14,8 +14,11 @@ export async function readExtensions(
     await checkTextFileSize(path, MAX_DOCUMENT_LENGTH);
     return { file: path, text: await readFile(path) };
   }
-  const files = await readYamlDirectory(path, { maxLength: MAX_DOCUMENT_LENGTH });
-  return { directory: path, files };
+  const { files, unreadable, skipped } = await readYamlDirectory(path, {
+    maxLength: MAX_DOCUMENT_LENGTH,
+  });
+  if (unreadable[0] !== undefined) throw unreadable[0].error;
+  return { directory: path, files, skipped };
 }
 
 /** The current `combinedText`. Undefined if the path cannot be read again. */

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import type { SkippedEntry } from '../../base/node/yaml-directory.ts';
 
 export interface FileText {
   readonly text: string;
@@ -10,6 +11,7 @@ interface DirectoryText {
   readonly directory: string;
   /** In the order in which their lists are concatenated. */
   readonly files: readonly FileText[];
+  readonly skipped?: readonly SkippedEntry[];
 }
 
 /** The contents of `--config.extensions`. */
