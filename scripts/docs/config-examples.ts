@@ -29,6 +29,8 @@ export function configExamples(markdown: string): ConfigExample[] {
 }
 
 function isMainFile(text: string): boolean {
+  // A team's file has the same keys. `many-teams.spec.ts` tests those.
+  if (text.startsWith('# teams/')) return false;
   return (
     text.startsWith('# alertmanager.yml\n') || (/^route:/m.test(text) && /^receivers:/m.test(text))
   );

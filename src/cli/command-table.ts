@@ -10,6 +10,7 @@ export const COMMANDS: CommandTable = {
   'replay record': async () => (await import('../tools/replay/record-command.ts')).replayRecord,
   'replay compare': async () => (await import('../tools/replay/compare-command.ts')).replayCompare,
   explain: async () => (await import('./commands/explain.ts')).explain,
+  'config print': async () => (await import('./commands/config-print.ts')).configPrint,
   'config routes show': async () => (await import('./commands/config-routes.ts')).configRoutesShow,
   'config routes test': async () => (await import('./commands/config-routes.ts')).configRoutesTest,
   'alert add': async () => (await import('./commands/alert-add.ts')).alertAdd,

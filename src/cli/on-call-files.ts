@@ -7,8 +7,8 @@ import { finish } from '../base/time-slices.ts';
 import { Zones } from '../base/zones/zones.ts';
 import { readExtensions } from '../config/extension-files/read.ts';
 import type { ConfigFiles } from '../config/config-source.ts';
-import { loadConfig } from '../config/load.ts';
 import { redactConfigError } from '../config/problem.ts';
+import { loadWithTeams } from '../config/teams/load-teams.ts';
 import type { SchedulesResponse, ShiftsResponse } from '../contract/schedules.ts';
 import { findConflicts, involves } from '../on-call/schedules/conflicts.ts';
 import { Roster } from '../on-call/schedules/roster.ts';
@@ -53,7 +53,13 @@ export async function readSchedules(
 async function loadRoster({ main: file, extensions, env }: ConfigFiles): Promise<Roster> {
   const texts = { text: await readTextFile(file), extensions: await readExtensions(extensions) };
   try {
-    const { config } = loadConfig({ ...texts, file, env, mode: 'fallback', nowMs: Date.now() });
+    const { config } = await loadWithTeams({
+      ...texts,
+      file,
+      env,
+      mode: 'fallback',
+      nowMs: Date.now(),
+    });
     return new Roster(config, new Zones(machineZone), { revision: 0, of: () => [] });
   } catch (error) {
     // The output can end up in a pull request.

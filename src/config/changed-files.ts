@@ -35,7 +35,7 @@ export class ChangedFiles {
   }
 
   async #compare(): Promise<Files> {
-    const texts = await this.source.readTexts?.();
+    const texts = await this.source.readTexts?.(this.reloader.teams);
     return FILES.filter((file) => {
       const text = texts?.[file];
       return text !== undefined && hashOf(text) !== this.reloader.hashes?.[file];

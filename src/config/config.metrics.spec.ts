@@ -46,8 +46,18 @@ describe('configuration metrics', () => {
     const registry = new Registry();
     const metrics = new ConfigMetrics(registry, new ClusterConnection(stub<Cluster>({})));
     const hashes = { main: 2 ** 48 - 1, extensions: 7 };
+    const invalidTeams = [
+      { team: 'db', file: 'teams/db.yml', error: '', hasPreviousVersion: true },
+    ];
     metrics.reloadSucceeded(
-      { hashes, receivers: 2, integrations: 3, inhibitionRules: 1, skippedReferences: 4 },
+      {
+        hashes,
+        receivers: 2,
+        integrations: 3,
+        inhibitionRules: 1,
+        skippedReferences: 4,
+        invalidTeams,
+      },
       1500,
     );
     metrics.reloadFailed();
@@ -60,6 +70,7 @@ describe('configuration metrics', () => {
       'alertmanager_integrations 3',
       'alertmanager_inhibition_rules 1',
       'tocsin_config_skipped_references 4',
+      'tocsin_config_team_file_invalid{file="teams/db.yml",fallback="previous_version"} 1',
       'alertmanager_cluster_enabled 1',
     ]);
   });

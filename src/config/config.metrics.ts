@@ -3,6 +3,7 @@ import { Gauge, Registry } from '@prometheus-io/client';
 import { ALERTMANAGER_VERSION, type BuildInfo, BUILD_INFO } from '../base/build-info.ts';
 import { type Runtime, nodeRuntime } from '../base/node/runtime.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
+import type { InvalidTeamFile } from '../contract/status.ts';
 import type { ConfigHashes } from './config-hashes.ts';
 
 export interface ConfigStats {
@@ -12,6 +13,7 @@ export interface ConfigStats {
   readonly integrations: number;
   readonly inhibitionRules: number;
   readonly skippedReferences: number;
+  readonly invalidTeams: readonly InvalidTeamFile[];
 }
 
 /** Configuration and build metrics, named as in Alertmanager. */
@@ -25,6 +27,7 @@ export class ConfigMetrics {
   readonly #integrations: Gauge;
   readonly #inhibitionRules: Gauge;
   readonly #skippedReferences: Gauge;
+  readonly #invalidTeams: Gauge<'file' | 'fallback'>;
 
   constructor(registry: Registry, { cluster }: ClusterConnection) {
     const gauge = (name: string, help: string): Gauge =>
@@ -55,6 +58,13 @@ export class ConfigMetrics {
       help: 'Number of references in the extensions file that are skipped because the main file does not define the receiver or time interval.',
       registers: [registry],
     });
+    this.#invalidTeams = new Gauge({
+      name: 'tocsin_config_team_file_invalid',
+      help: "1 for each team whose file was rejected at the last load. The fallback is its previous_version, or the main file's routes (main_routes).",
+      // Not `team`, by which the resulting alert would be routed as the broken team's own.
+      labelNames: ['file', 'fallback'],
+      registers: [registry],
+    });
     gauge('cluster_enabled', 'Indicates whether the clustering is enabled or not.').set(
       cluster === undefined ? 0 : 1,
     );
@@ -68,6 +78,12 @@ export class ConfigMetrics {
     this.#integrations.set(config.integrations);
     this.#inhibitionRules.set(config.inhibitionRules);
     this.#skippedReferences.set(config.skippedReferences);
+    this.#invalidTeams.reset();
+    for (const { file, hasPreviousVersion } of config.invalidTeams)
+      this.#invalidTeams.set(
+        { file, fallback: hasPreviousVersion ? 'previous_version' : 'main_routes' },
+        1,
+      );
     this.#successful.set(1);
     this.#successTime.set(nowMs / 1000);
   }

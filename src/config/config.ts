@@ -24,6 +24,8 @@ export interface Config {
   readonly eventRecorder: EventRecorderConfig | undefined;
   /** Undefined without an extensions file. */
   readonly extensions: ConfigExtensions | undefined;
+  /** Set once the teams' files are merged. */
+  readonly teams?: MergedTeams;
   /** The intervals under their original keys, for printing the configuration. */
   readonly given: {
     readonly muteTimeIntervals: readonly NamedTimeInterval[];
@@ -31,6 +33,13 @@ export interface Config {
   };
   /** The configuration as `/api/v2/status` shows it: in Alertmanager's format, with secrets redacted. */
   readonly marshalled: string;
+}
+
+interface MergedTeams {
+  /** Of the main file's sections. */
+  readonly origin: Origin;
+  /** The configuration without the teams' files. */
+  readonly shared: Config;
 }
 
 /** The resolved value of each section in `extensions.ts`. */

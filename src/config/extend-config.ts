@@ -1,4 +1,4 @@
-import { isAbsolute, join as joinPath } from 'node:path';
+import { dirname, isAbsolute, join as joinPath } from 'node:path';
 import { ReadAhead } from '../base/schema/read-ahead.ts';
 import { object, readTree, reportUnder } from '../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema, Shape } from '../base/schema/schema.ts';
@@ -23,8 +23,8 @@ import { expandContacts } from '../on-call/people/contacts.ts';
 import { withNamedEveryone } from '../on-call/people/everyone.ts';
 import { expandSteps } from '../on-call/people/steps.ts';
 import type { Config, SectionValues } from './config.ts';
-import { type EnvExpander, expandedValueMessage } from './expand-env.ts';
-import { type ExtensionsDocument, parseExtensions } from './extension-files/extensions-document.ts';
+import { expandedValueMessage } from './expand-env.ts';
+import type { MergedDocument } from './extension-files/merged-document.ts';
 import { directoryOf, type ExtensionsText, pathOf } from './extension-files/texts.ts';
 import type { ExtensionSection, SectionContext } from './extension-section.ts';
 import * as sections from './extensions.ts';
@@ -34,7 +34,6 @@ import { byPosition, ConfigError, type ConfigWarning } from './problem.ts';
 interface MainOptions {
   readonly file: string;
   readonly mode: MatcherMode;
-  readonly expander: EnvExpander | undefined;
   readonly nowMs?: number;
   readonly skipUndefinedReferences?: boolean;
 }
@@ -63,18 +62,17 @@ export function extensionsSchema(
  */
 export function* extendConfig(
   config: Config,
-  { file: mainFile, mode, expander, nowMs, skipUndefinedReferences = false }: MainOptions,
+  { file: mainFile, mode, nowMs, skipUndefinedReferences = false }: MainOptions,
   texts: ExtensionsText,
+  locator: MergedDocument,
 ): Steps<{
   readonly config: Config;
   readonly warnings: readonly ConfigWarning[];
-  readonly locator: ExtensionsDocument;
   /** In the order of the file, including those that were skipped as undefined. */
   readonly receivers: Config['receivers'];
 }> {
   const longLists = new Map<string, ReadAhead<unknown>>();
   const schema = extensionsSchema(createMatcherParser(mode), longLists);
-  const locator = yield* parseExtensions(texts, schema, expander);
   for (const [key, reader] of longLists) yield* reader.read(nodeAt(locator.tree, [key]));
   const result = readTree(schema, locator.tree);
   yield;
@@ -84,15 +82,17 @@ export function* extendConfig(
   const skippedReferences: ConfigWarning[] = [];
   const reportReference: Report = (message, details = {}) => {
     const { code, path = [] } = details;
-    if (skipUndefinedReferences && code === 'undefined_name')
+    if (skipUndefinedReferences && code === 'undefined_name' && !locator.isInTeamFile(path))
       skippedReferences.push(locator.warning({ code, message, path }));
     else report(message, details);
   };
   const given = ('value' in result ? result.value : undefined) ?? {};
   const join = pathResolver(directoryOf(texts));
-  const values = withNamedEveryone(
-    resolveSections(given, { main: config, mainFile, join, report }, reportReference),
-  );
+  // Otherwise the base of a path in a team's receiver would depend on the type of its integration.
+  const joinAt: SectionContext['joinAt'] = (path) =>
+    locator.isInTeamFile(path) ? pathResolver(dirname(mainFile)) : join;
+  const context = { main: config, mainFile, join, joinAt, report };
+  const values = withNamedEveryone(resolveSections(given, context, reportReference));
   const defined = definedReceivers(values.receivers, config);
   const extensions = {
     ...values,
@@ -142,7 +142,6 @@ export function* extendConfig(
   return {
     config: { ...config, receivers, extensions },
     warnings,
-    locator,
     receivers: values.receivers,
   };
 }
@@ -165,6 +164,6 @@ function resolveSections(
   return Object.fromEntries(entries) as SectionValues;
 }
 
-function pathResolver(directory: string): (path: string) => string {
+export function pathResolver(directory: string): (path: string) => string {
   return (path) => (path === '' || isAbsolute(path) ? path : joinPath(directory, path));
 }

@@ -1,4 +1,4 @@
-import { list, type Report, type Schema, transform } from '../base/schema/schema.ts';
+import { type Issue, list, type Report, type Schema, transform } from '../base/schema/schema.ts';
 import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 
 /** What the main file defines for a section to refer to. */
@@ -13,6 +13,8 @@ export interface SectionContext<Main = MainNames> {
   readonly mainFile: string;
   /** Resolves a path against the directory of the extensions file. */
   readonly join: (path: string) => string;
+  /** Like `join`, for a value that a team's file may have. Its path is relative to the root. */
+  readonly joinAt: (path: Issue['path']) => (path: string) => string;
   /** Paths are relative to the section's key. */
   readonly report: Report;
 }

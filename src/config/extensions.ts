@@ -1,5 +1,6 @@
 // The sections of the extensions file, in the order of the reference. Each export becomes a property of
 // `config.extensions`, and `npm run docs` reads its description from the `*.docs.ts` file next to its source.
+export { teamsSection as teams } from './teams/schema.ts';
 export { receiversSection as receivers } from '../receivers/extension-sections.ts';
 export { peopleSection as people } from '../on-call/people/schema.ts';
 export { contactMethodsSection as contactMethods } from '../on-call/people/schema.ts';

@@ -11,14 +11,6 @@ import { overindentedKey } from './yaml-hints.ts';
 import { Lines, nodeAt } from '../base/yaml/source.ts';
 import type { Position, YamlDocument, YamlProblem } from '../base/yaml/source.ts';
 
-/** The locator of each configuration file. */
-export interface Locators {
-  readonly main: ProblemLocator;
-  /** Its paths are those of the merged files. */
-  readonly extensions:
-    (Pick<ProblemLocator, 'warning'> & { readonly files: readonly ProblemLocator[] }) | undefined;
-}
-
 /** A warning with a path, but no line and column yet. */
 export interface UnlocatedWarning {
   readonly code: string;
@@ -30,6 +22,7 @@ export interface UnlocatedWarning {
 const KEY_ISSUE_CODES = new Set([
   'unknown_key',
   'extension_key',
+  'shared_key',
   'duplicate_key',
   'bad_label_name',
 ]);

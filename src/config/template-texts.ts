@@ -10,7 +10,7 @@ import {
 import type { TextToCheck } from '../templates/template-library.ts';
 import type { Config } from './config.ts';
 import { formatOrigin, type Origin } from './extension-files/origins.ts';
-import type { Locators } from './problem-locator.ts';
+import type { Locators } from './extension-files/merged-document.ts';
 import { formatPath, type Path } from './problem.ts';
 
 export interface InlineTemplate extends TextToCheck {
@@ -59,11 +59,12 @@ export function templateLocator(config: Config): (receiver: string, text: string
 interface ReceiverAt {
   readonly receiver: ReceiverConfig;
   readonly path: Path;
-  /** Undefined for the main file. */
+  readonly file: keyof Locators;
+  /** Undefined for a main file without teams. */
   readonly origin: Origin | undefined;
 }
 
-function receiversOf({ receivers, extensions }: Config): readonly ReceiverAt[] {
+function receiversOf({ receivers, extensions, teams }: Config): readonly ReceiverAt[] {
   const added = new Map(extensions?.receivers.map((each) => [each.name, each.integrations.length]));
   // Integrations from the extensions file come last, and are reported with their path in that file.
   const own = receivers.filter(isDeclared).map(({ integrations, ...receiver }) => ({
@@ -79,20 +80,21 @@ function receiversOf({ receivers, extensions }: Config): readonly ReceiverAt[] {
         integrations: [],
       },
   );
-  const at = (section: string, list: readonly ReceiverConfig[], origin?: Origin) =>
-    list.map((receiver, index) => ({ receiver, path: [section, index], origin }));
+  const at = (section: string, list: readonly ReceiverConfig[], file: keyof Locators) => {
+    const origin = (file === 'main' ? teams : extensions)?.origin;
+    return list.map((receiver, index) => ({ receiver, path: [section, index], file, origin }));
+  };
   return [
-    ...at('receivers', own),
-    ...at('receivers', extensions?.receivers ?? [], extensions?.origin),
-    ...at('contact_methods', methods, extensions?.origin),
+    ...at('receivers', own, 'main'),
+    ...at('receivers', extensions?.receivers ?? [], 'extensions'),
+    ...at('contact_methods', methods, 'extensions'),
   ];
 }
 
 function textsOf(
-  { receiver, path: receiverPath, origin }: ReceiverAt,
+  { receiver, path: receiverPath, file, origin }: ReceiverAt,
   extractor: Extractor,
 ): InlineTemplate[] {
-  const file = origin === undefined ? 'main' : 'extensions';
   return receiver.integrations.flatMap((integration) => {
     const { kind, index, sendResolved } = integration;
     const path = [...receiverPath, listKey(kind), index];

@@ -20,6 +20,7 @@ export const routeOptionsSchema = model(
   () => ({
     id: string('Unique within a configuration.'),
     receiver: string(),
+    file: optional(string(), "The team's file that defines the route. Omitted for the main file."),
     matchers: array(formattedMatcherSchema),
     groupBy: array(string()),
     groupByAll: boolean(),

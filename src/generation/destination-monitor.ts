@@ -14,6 +14,10 @@ const READ_INTERVAL_MS = MINUTE_MS;
 /** A hung file system must not block startup or a reload. */
 const READ_TIMEOUT_MS = 5000;
 
+type SiteConfig = RoutingConfig & {
+  readonly config: { readonly teams?: { readonly shared: RoutingConfig['config'] } };
+};
+
 interface Destinations {
   readonly digest: string;
   readonly settings: string;
@@ -24,7 +28,7 @@ interface Destinations {
 
 /** Tells alert sharing where this replica sends alerts, so that it can recognize the peers of other sites. */
 @Injectable()
-export class DestinationMonitor implements Reloadable<RoutingConfig> {
+export class DestinationMonitor implements Reloadable<SiteConfig> {
   #current: Destinations | undefined;
 
   constructor(
@@ -42,8 +46,10 @@ export class DestinationMonitor implements Reloadable<RoutingConfig> {
     });
   }
 
-  async prepare({ config }: RoutingConfig): Promise<Commit> {
+  async prepare(loaded: SiteConfig): Promise<Commit> {
     if (!this.sharing.comparesDestinations) return () => undefined;
+    // While a team's file is invalid, replicas run different versions of it, and must remain one site.
+    const config = loaded.config.teams?.shared ?? loaded.config;
     const files = new Map(destinationFiles(config).map((path) => [path, '']));
     const digest = await this.slices.run(destinationsDigest(config));
     const settings = await this.slices.run(settingsDigest(config));

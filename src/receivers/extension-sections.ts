@@ -20,10 +20,13 @@ export const receiversSection: ExtensionSection<
     checkNames(receivers, context);
     checkFollowUps(receivers, context.main, context.report);
   },
-  resolve: (receivers = [], { main, join, report }) =>
+  resolve: (receivers = [], { main, joinAt, report }) =>
     receivers.map((receiver, index) =>
-      resolveReceiver(receiver, { ...main.global, join }, (message, details) =>
-        report(message, { ...details, path: [index, ...(details?.path ?? [])] }),
+      resolveReceiver(
+        receiver,
+        { ...main.global, join: joinAt(['receivers', index]) },
+        (message, details) =>
+          report(message, { ...details, path: [index, ...(details?.path ?? [])] }),
       ),
     ),
 };

@@ -15,7 +15,10 @@ it.each<[words: string[], offered: string[]]>([
     ['add', 'query', 'expire', 'update', 'import'],
   ],
   [['silence', 'add', 'Foo', '--dur'], ['--duration']],
-  [['config', ''], ['routes']],
+  [
+    ['config', ''],
+    ['print', 'routes'],
+  ],
   [
     ['config', 'routes', ''],
     ['show', 'test'],

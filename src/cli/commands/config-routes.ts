@@ -1,7 +1,5 @@
 import type { ExplainResponse } from '../../contract/explain.ts';
 import type { RoutesResponse, RouteView } from '../../contract/routes.ts';
-import { readTextFile } from '../../base/node/text-file.ts';
-import { loadConfig } from '../../config/load.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { formatMatcher } from '../../labels/matchers/matcher.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
@@ -11,13 +9,13 @@ import { parsePairs } from '../amtool/matchers.ts';
 import { formatRouteTree, type RouteLine } from '../amtool/route-tree.ts';
 import { expectObject, withClient } from '../api-client.ts';
 import { defineCommand, type Flags, type FlagValues } from '../command.ts';
-import { envToExpand, EXPAND_ENV_FLAG } from '../common-flags.ts';
 import { expandLists } from '../matcher-args.ts';
+import { loadRouteFiles, rejectExtensionsFlag, ROUTE_FILE_FLAGS } from '../route-files.ts';
 import { printable } from '../text.ts';
 
 const ROUTES_FLAGS = {
   'config.file': { valueName: 'file', description: 'Read this file instead of querying a server.' },
-  'config.expand-env': EXPAND_ENV_FLAG,
+  ...ROUTE_FILE_FLAGS,
   ...AMTOOL_FLAGS,
 } as const satisfies Flags;
 
@@ -68,10 +66,13 @@ export const configRoutesTest = defineCommand({
         : traceRoutes(tree, LabelSet.of(labels));
     const matching = steps.filter(({ result }) => result !== 'refused');
     if (flags.tree) {
-      const lines = matching.map(({ depth, matchers, result, receiver }) => ({
+      const lines = matching.map(({ depth, matchers, result, receiver, file }) => ({
         depth,
         matchers: matchers.map(({ text }) => text),
-        details: result === 'taken' ? [`receiver: ${receiver}`] : [],
+        details: [
+          ...(result === 'taken' ? [`receiver: ${receiver}`] : []),
+          ...fileDetail(file, depth),
+        ],
       }));
       io.out(`${formatRouteTree('Matching routes', lines)}\n`);
     }
@@ -90,19 +91,28 @@ async function readRouteTree(
   flags: FlagValues<typeof ROUTES_FLAGS>,
 ): Promise<RouteTree | undefined> {
   const { 'config.file': file } = flags;
-  if (file === undefined) return undefined;
-  const text = await readTextFile(file);
-  const { config } = loadConfig({ text, file, env: envToExpand(flags), mode: 'fallback' });
-  return new RouteTree(config.route);
+  if (file !== undefined) return new RouteTree((await loadRouteFiles(file, flags)).config.route);
+  rejectExtensionsFlag(flags);
+  return undefined;
+}
+
+/** Only a team's top route names its file. */
+function fileDetail(file: string | undefined, depth: number): readonly string[] {
+  return file === undefined || depth > 1 ? [] : [`file: ${file}`];
 }
 
 function linesOf(route: Route | RouteView, depth: number): RouteLine[] {
-  const { receiver } = 'options' in route ? route.options : route;
+  const { receiver, file } =
+    'options' in route ? { ...route.options, file: route.teamFile } : route;
   return [
     {
       depth,
       matchers: route.matchers.map(formatMatcher),
-      details: [...(route.continue ? ['continue: true'] : []), `receiver: ${receiver}`],
+      details: [
+        ...(route.continue ? ['continue: true'] : []),
+        `receiver: ${receiver}`,
+        ...fileDetail(file, depth),
+      ],
     },
     ...route.routes.flatMap((child) => linesOf(child, depth + 1)),
   ];

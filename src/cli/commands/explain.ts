@@ -3,9 +3,7 @@ import { withoutListedSources } from '../../contract/listed-sources.ts';
 import { personDeliveries, personTimeline } from '../../contract/person-timeline.ts';
 import { onCallNames } from '../../contract/recipient-names.ts';
 import { messageOf } from '../../base/errors.ts';
-import { readTextFile } from '../../base/node/text-file.ts';
-import type { Env } from '../../config/expand-env.ts';
-import { loadConfig } from '../../config/load.ts';
+import type { Config } from '../../config/config.ts';
 import { parseLabelArguments } from '../../labels/label-argument.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { RouteTree } from '../../routing/tree/route.ts';
@@ -13,7 +11,8 @@ import { traceRoutes } from '../../routing/tree/trace.ts';
 import { expandMatcherArgs } from '../matcher-args.ts';
 import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
-import { envToExpand, EXPAND_ENV_FLAG, FORMAT_FLAG } from '../common-flags.ts';
+import { FORMAT_FLAG } from '../common-flags.ts';
+import { loadRouteFiles, rejectExtensionsFlag, ROUTE_FILE_FLAGS } from '../route-files.ts';
 import { jsonLine, printable } from '../text.ts';
 import { warnOfMissingPeers } from '../unavailable-peers.ts';
 import { localRfc3339 } from '../times.ts';
@@ -57,7 +56,7 @@ export const explain = defineCommand({
       description:
         'Show the matching routes of this configuration file instead of querying a server.',
     },
-    'config.expand-env': EXPAND_ENV_FLAG,
+    ...ROUTE_FILE_FLAGS,
     format: FORMAT_FLAG,
     ...CLIENT_FLAGS,
   },
@@ -73,9 +72,11 @@ export const explain = defineCommand({
     const labels = parseLabels(args);
     const json = flags.format === 'json';
     if (file !== '') {
-      context.io.out(await explainFile(file, envToExpand(flags), labels, json));
+      const { config } = await loadRouteFiles(file, flags);
+      context.io.out(explainRoutes(config, labels, json));
       return 0;
     }
+    rejectExtensionsFlag(flags);
     const body = fingerprint === '' ? { labels } : { fingerprint };
     const isExact = flags.exact || json || fingerprint !== '';
     const response = await withClient(flags, context, async (client) => {
@@ -112,13 +113,11 @@ function forPerson(response: ExplainResponse, person: string): ExplainResponse {
   };
 }
 
-async function explainFile(
-  file: string,
-  env: Env | undefined,
+function explainRoutes(
+  config: Config,
   labels: Readonly<Record<string, string>>,
   json: boolean,
-): Promise<string> {
-  const { config } = loadConfig({ text: await readTextFile(file), file, env, mode: 'fallback' });
+): string {
   const { steps, routes } = traceRoutes(new RouteTree(config.route), LabelSet.of(labels));
   if (json) return jsonLine({ labels, steps, routes: routes.map(({ id }) => id) });
   const receivers = routes.map(({ options }) => options.receiver);

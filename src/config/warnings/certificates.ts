@@ -27,9 +27,10 @@ export function certificateWarnings(
         const [locator = locators.main, path] = contact
           ? [locators.extensions, ['contact_methods']]
           : [locators.main, ['receivers', index]];
-        const warning = { code: 'certificate_unusable', message, path };
-        // All receivers inherit the global `tls_config`; report it once.
-        if (!warnings.has(message)) warnings.set(message, locator.warning(warning));
+        const warning = locator.warning({ code: 'certificate_unusable', message, path });
+        // All receivers inherit the global `tls_config`; report it once per file.
+        const key = `${warning.file}: ${message}`;
+        if (!warnings.has(key)) warnings.set(key, warning);
       }
     }
   }

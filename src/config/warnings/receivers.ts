@@ -3,7 +3,8 @@ import { nodeAt } from '../../base/yaml/source.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { NoticeRecipients } from '../../on-call/messages/notices/recipients.ts';
 import type { Config } from '../config.ts';
-import type { ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
+import type { MergedDocument } from '../extension-files/merged-document.ts';
+import type { UnlocatedWarning } from '../problem-locator.ts';
 import type { RouteAt, RoutesByReceiver } from './routes.ts';
 
 /** Names that suggest that the receiver is meant to discard alerts. */
@@ -46,10 +47,10 @@ export function receiverNotes(config: Config, used: RoutesByReceiver): readonly 
 export function nullReceiverNotes(
   { route, path: routePath }: RouteAt,
   { receivers }: Config,
-  { document }: ProblemLocator,
+  { tree }: MergedDocument,
 ): readonly UnlocatedWarning[] {
   const path = [...routePath, 'receiver'];
-  const node = nodeAt(document.tree, path);
+  const node = nodeAt(tree, path);
   if (!(node instanceof Scalar) || node.value !== null || node.text.toLowerCase() !== 'null')
     return [];
   const inherited = route.options.receiver;

@@ -6,7 +6,7 @@ import { covers, type Period, periodOf } from '../../on-call/schedules/rotation.
 import { Schedule } from '../../on-call/schedules/schedule.ts';
 import type { RotationConfig, ScheduleConfig } from '../../on-call/schedules/schema.ts';
 import type { Config } from '../config.ts';
-import type { Locators } from '../problem-locator.ts';
+import type { Locators } from '../extension-files/merged-document.ts';
 import type { ConfigWarning } from '../problem.ts';
 
 const WEEK_MS = 7 * DAY_MS;

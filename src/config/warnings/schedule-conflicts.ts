@@ -5,7 +5,7 @@ import type { Zones } from '../../base/zones/zones.ts';
 import { findConflicts } from '../../on-call/schedules/conflicts.ts';
 import { Roster } from '../../on-call/schedules/roster.ts';
 import type { Config } from '../config.ts';
-import type { Locators } from '../problem-locator.ts';
+import type { Locators } from '../extension-files/merged-document.ts';
 import type { ConfigWarning } from '../problem.ts';
 
 /** Weekly rotations of different lengths can take many months to meet. */

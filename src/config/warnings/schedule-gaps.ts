@@ -3,7 +3,7 @@ import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import { joinSegments, Schedule, type Segment } from '../../on-call/schedules/schedule.ts';
 import type { Config } from '../config.ts';
-import type { Locators } from '../problem-locator.ts';
+import type { Locators } from '../extension-files/merged-document.ts';
 import type { ConfigWarning } from '../problem.ts';
 
 const HORIZON_DAYS = 90;

@@ -1,5 +1,9 @@
+import { resolve, sep } from 'node:path';
 import type { SkippedEntry } from '../../base/node/yaml-directory.ts';
 import { isNull } from '../../base/schema/scalar.ts';
+import type { Config } from '../config.ts';
+import type { Locators } from '../extension-files/merged-document.ts';
+import type { ExtensionsText } from '../extension-files/texts.ts';
 import type { ProblemLocator } from '../problem-locator.ts';
 import type { ConfigWarning } from '../problem.ts';
 
@@ -24,6 +28,20 @@ export function skippedFileWarnings(
     column: 1,
     path: '',
   }));
+}
+
+/** A directory of extensions may contain that of the teams. */
+export function skippedExtensionsWarnings(
+  texts: ExtensionsText,
+  { extensions }: Locators,
+  config: Config,
+): readonly ConfigWarning[] {
+  if (!('files' in texts)) return [];
+  const teams = config.extensions?.teams?.directory;
+  const skipped = (texts.skipped ?? []).filter(
+    ({ file }) => teams === undefined || !(resolve(teams) + sep).startsWith(resolve(file) + sep),
+  );
+  return skippedFileWarnings(skipped, extensions?.files ?? []);
 }
 
 /** Also true for a file that has only comments. */

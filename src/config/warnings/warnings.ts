@@ -1,7 +1,8 @@
 import type { Steps } from '../../base/time-slices.ts';
 import type { MatcherMode } from '../../labels/matchers/matcher-parser.ts';
 import type { Config } from '../config.ts';
-import type { Locators, ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
+import type { Locators, MergedDocument } from '../extension-files/merged-document.ts';
+import type { ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
 import { byPosition, type ConfigWarning, formatPath } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
 import { buttonWarnings } from './buttons.ts';
@@ -67,9 +68,15 @@ export function* warningsOf(
     ...serviceShutdownWarnings(inMainFile),
     ...inMainFile.flatMap(destinationWarnings),
     ...globalSenderWarnings(usedReceivers, globalFrom),
-    ...(yield* scalarWarnings(main, mode, { receivers: used })),
   ];
-  const warnings = [...locate(inMain, main), ...main.documentWarnings()];
+  const mainFiles = [...main.files, ...main.teamFiles];
+  const warnings = [
+    ...withoutRepeats([
+      ...inMain.map((each) => main.warning(each)),
+      ...(yield* scalarWarnings(mainFiles, mode, { receivers: used })),
+    ]),
+    ...mainFiles.flatMap((file) => file.documentWarnings()),
+  ];
   const notes = locate(
     [
       ...receiverNotes(config, used),
@@ -90,12 +97,10 @@ export function* warningsOf(
     ...droppedAlertWarnings(inExtensionsFile),
     ...buttonWarnings(inExtensionsFile, config),
   ].map((each) => extensions.warning(each));
-  for (const file of extensions.files)
-    for (const each of yield* scalarWarnings(file, mode, bySection))
-      inExtensions.push(file.warning(each));
+  const inScalars = yield* scalarWarnings(extensions.files, mode, bySection);
   const ignored = extensions.files.flatMap((file) => file.documentWarnings());
   return {
-    warnings: [...warnings, ...withoutRepeats(inExtensions), ...ignored],
+    warnings: [...warnings, ...withoutRepeats([...inExtensions, ...inScalars]), ...ignored],
     notes: [...notes, ...locate(teamsConnectorNotes(inExtensionsFile), extensions)],
     usedReceivers,
   };
@@ -116,31 +121,35 @@ function contactsAt({ receivers, extensions }: Config): readonly ReceiverAt[] {
 }
 
 function* scalarWarnings(
-  locator: ProblemLocator,
+  files: readonly ProblemLocator[],
   mode: MatcherMode,
   used: RoutesBySection,
-): Steps<readonly UnlocatedWarning[]> {
-  const warnings: UnlocatedWarning[] = [];
+): Steps<readonly ConfigWarning[]> {
+  const warnings: ConfigWarning[] = [];
   let count = 0;
-  for (const each of scalarsOf(locator.document.tree)) {
-    warnings.push(
-      ...variableWarnings(each, locator),
-      ...secretWarnings(each),
-      ...integrationValueWarnings(each),
-      ...matcherWarnings(each, mode),
-      ...labelNameWarnings(each),
-      ...groupLabelWarnings(each, locator, used),
-    );
-    if (++count % SCALARS_PER_STEP === 0) yield;
-  }
+  for (const locator of files)
+    for (const each of scalarsOf(locator.document.tree)) {
+      const found = [
+        ...variableWarnings(each, locator),
+        ...secretWarnings(each),
+        ...integrationValueWarnings(each),
+        ...matcherWarnings(each, mode),
+        ...labelNameWarnings(each),
+        ...groupLabelWarnings(each, locator, used),
+      ];
+      for (const warning of found) warnings.push(locator.warning(warning));
+      if (++count % SCALARS_PER_STEP === 0) yield;
+    }
   return warnings;
 }
 
-function unreachableWarning(route: UnreachableRoute, locator: ProblemLocator): UnlocatedWarning {
+function unreachableWarning(route: UnreachableRoute, locator: MergedDocument): UnlocatedWarning {
+  const describe = ({ path, line }: ReturnType<MergedDocument['locate']>): string =>
+    `${formatPath(path)} (line ${line})`;
   const reason =
     route.kind === 'contradiction'
       ? `no value of label ${JSON.stringify(route.label)} satisfies its matchers and those of its parent routes; fix the matchers, or move the route`
-      : `${formatPath(route.by)} (line ${locator.lineOf(route.by)}) matches all its alerts first; move this route before that one, or set continue: true there`;
+      : `${describe(locator.locate(route.by))} matches all its alerts first; move this route before that one, or set continue: true there`;
   return {
     code: 'route_unreachable',
     message: `route is unreachable: ${reason}`,
@@ -150,7 +159,7 @@ function unreachableWarning(route: UnreachableRoute, locator: ProblemLocator): U
 
 function locate(
   warnings: readonly UnlocatedWarning[],
-  locator: Pick<ProblemLocator, 'warning'>,
+  locator: MergedDocument,
 ): readonly ConfigWarning[] {
   return withoutRepeats(warnings.map((each) => locator.warning(each)));
 }

@@ -18,12 +18,17 @@ export function matchRoutes(previous: readonly Route[], next: readonly Route[]):
 
 /**
  * Names that are stable across reloads: the route key and the position among routes with that key.
- * Each escalation step counts separately, so that inserting one renames no other route.
+ * Each escalation step counts separately, so that inserting one renames no other route. The teams' routes count last for the
+ * same reason: the main file may have a route with a team's matchers.
  */
 export function routesByName(routes: readonly Route[]): Map<string, Route> {
   const counts = new Map<string, number>();
+  const sharedFirst = [
+    ...routes.filter(({ teamFile }) => teamFile === undefined),
+    ...routes.filter(({ teamFile }) => teamFile !== undefined),
+  ];
   return new Map(
-    routes.map((route) => {
+    sharedFirst.map((route) => {
       const key = route.stepId === undefined ? route.key : `${route.key} > ${route.stepId}`;
       const position = counts.get(key) ?? 0;
       counts.set(key, position + 1);

@@ -37,6 +37,8 @@ export interface RouteConfig {
   readonly activeTimeIntervals: readonly string[];
   readonly continue: boolean;
   readonly routes: readonly RouteConfig[];
+  /** Set on the top route of a team's file. */
+  readonly teamFile?: { readonly team: string; readonly path: string };
 }
 
 /** A route with its original notation, which the API displays. */

@@ -20,6 +20,8 @@ export interface TracedRoute {
   /** 0 is the root. */
   readonly depth: number;
   readonly receiver: string;
+  /** Set for a route of a team's file. */
+  readonly file?: string;
   /** In order, up to and including the first that fails. */
   readonly matchers: readonly TracedMatcher[];
   /** `refused`: no match. `passed on`: a child matched too. `taken`: the route is selected. */
@@ -69,8 +71,12 @@ export function traceRoutes(
   return { steps, routes };
 }
 
-function step(route: Route, depth: number): Pick<TracedRoute, 'routeId' | 'depth' | 'receiver'> {
-  return { routeId: route.id, depth, receiver: route.options.receiver };
+function step(
+  route: Route,
+  depth: number,
+): Pick<TracedRoute, 'routeId' | 'depth' | 'receiver' | 'file'> {
+  const { id, options, teamFile } = route;
+  return { routeId: id, depth, receiver: options.receiver, ...(teamFile && { file: teamFile }) };
 }
 
 function continuation(route: Route, matches: boolean): Pick<TracedRoute, 'goesOn' | 'because'> {

@@ -6,7 +6,8 @@ import { readYaml } from '../../base/yaml/document.ts';
 import type { TestFileRequest } from './runner.ts';
 import type { Config } from '../../config/config.ts';
 import { readExtensions } from '../../config/extension-files/read.ts';
-import { loadConfig, type LoadOptions } from '../../config/load.ts';
+import type { LoadOptions } from '../../config/load.ts';
+import { loadWithTeams } from '../../config/teams/load-teams.ts';
 import { ProblemLocator } from '../../config/problem-locator.ts';
 import { byPosition, ConfigError, formatWarning } from '../../config/problem.ts';
 import { createMatcherParser, matcherModeOf } from '../../labels/matchers/matcher-parser.ts';
@@ -57,7 +58,7 @@ export async function loadTestFile(request: TestFileRequest): Promise<LoadedTest
     given.extensions === undefined
       ? undefined
       : await read('extensions', given.extensions, readExtensions);
-  const config = loadTestedConfig({ ...main, extensions, mode, env: given.env });
+  const config = await loadTestedConfig({ ...main, extensions, mode, env: given.env });
   const issues = checkTests(tests, {
     receivers: new Set(
       config.receivers
@@ -80,9 +81,9 @@ export async function loadTestFile(request: TestFileRequest): Promise<LoadedTest
 }
 
 /** In a test, `env` takes the place of the flag that errors recommend. */
-function loadTestedConfig(options: LoadOptions): Config {
+async function loadTestedConfig(options: LoadOptions): Promise<Config> {
   try {
-    return loadConfig(options).config;
+    return (await loadWithTeams(options)).config;
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     throw new ConfigError(

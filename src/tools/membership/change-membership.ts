@@ -15,6 +15,7 @@ import {
 } from '../../config/extension-files/texts.ts';
 import { loadConfig, type LoadOptions } from '../../config/load.ts';
 import { type ConfigWarning, formatWarning } from '../../config/problem.ts';
+import { type ConfigWithTeams, loadWithTeams, withTeams } from '../../config/teams/load-teams.ts';
 import { rotationWarnings } from '../../config/warnings/rotations.ts';
 import { scheduleConflictWarnings } from '../../config/warnings/schedule-conflicts.ts';
 import { scheduleGapWarnings } from '../../config/warnings/schedule-gaps.ts';
@@ -81,16 +82,19 @@ export async function changeMembership(
     env: envToExpand(flags),
     nowMs,
   };
-  const before = loadVersion({ ...main, extensions }, name);
+  const options = { ...main, extensions };
+  const loaded = await loadWithTeams(options);
+  const before = versionOf(loaded, options, name);
   const { file } = before.source;
-  const load = (text: string): LoadedVersion =>
-    loadVersion(
-      {
-        ...main,
-        extensions: mapFiles(extensions, (each) => (each.file === file ? { file, text } : each)),
-      },
-      name,
-    );
+  const load = (text: string): LoadedVersion => {
+    const edit = (each: FileText): FileText => (each.file === file ? { file, text } : each);
+    const edited = { ...main, extensions: mapFiles(extensions, edit) };
+    const teams = loaded.teamsText && {
+      ...loaded.teamsText,
+      files: loaded.teamsText.files.map(edit),
+    };
+    return versionOf(withTeams(loadConfig(edited), edited, teams), edited, name);
+  };
   const { schedule, roster } = before;
   const { replaces } = flags;
   checkPerson(kind, person, before);
@@ -129,12 +133,12 @@ async function readMainFile(path: string): Promise<string> {
   });
 }
 
-/** @throws CodedError if the files do not load, or lack the schedule */
-function loadVersion(
+/** @throws Error if the files lack the schedule */
+function versionOf(
+  loaded: ConfigWithTeams,
   options: LoadOptions & { readonly nowMs: number; readonly extensions: ExtensionsText },
   name: string,
 ): LoadedVersion {
-  const loaded = loadConfig(options);
   const { config } = loaded;
   const zones = new Zones(machineZone);
   const roster = new Roster(config, zones, { revision: 0, of: () => [] });
@@ -152,7 +156,8 @@ function loadVersion(
   );
   const index = [...roster.schedules.values()].indexOf(schedule);
   const { file, path } = originOf(config.extensions.origin, ['schedules', index]);
-  const text = filesOf(options.extensions).find((each) => each.file === file)?.text ?? '';
+  const files = [...filesOf(options.extensions), ...(loaded.teamsText?.files ?? [])];
+  const text = files.find((each) => each.file === file)?.text ?? '';
   const source = { file, text, scheduleIndex: Number(path[1]) };
   return { config, roster, schedule, source, warnings: [...loaded.warnings, ...warnings] };
 }

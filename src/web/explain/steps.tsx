@@ -50,6 +50,7 @@ function Step({ step }: { readonly step: RouteStep }): ReactElement {
         <div>
           <strong>{step.depth === 0 ? t('step.root') : visibleText(step.receiver)}</strong>{' '}
           {t(`step.${step.result}`)}
+          {step.file !== undefined && <span className="soft mono"> {visibleText(step.file)}</span>}
         </div>
         {step.matchers.map((matcher) => (
           <div key={matcher.text} className="step-matcher">

@@ -73,7 +73,7 @@ function RouteNode({ route, parent, steps, isFolded }: NodeProps): ReactElement 
   return (
     <li className="tree-item">
       <div className={`node${styleClass}`}>
-        <NodeHead route={route} steps={steps} />
+        <NodeHead route={route} parent={parent} steps={steps} />
         <NodeSettings route={route} parent={parent} />
       </div>
       {children.length > 0 && (
@@ -93,7 +93,7 @@ function RouteNode({ route, parent, steps, isFolded }: NodeProps): ReactElement 
   );
 }
 
-function NodeHead({ route, steps }: Pick<NodeProps, 'route' | 'steps'>): ReactElement {
+function NodeHead({ route, parent, steps }: Omit<NodeProps, 'isFolded'>): ReactElement {
   const t = useT();
   const step = steps?.get(route.id);
   const matcherClasses =
@@ -116,6 +116,9 @@ function NodeHead({ route, steps }: Pick<NodeProps, 'route' | 'steps'>): ReactEl
         <span className="badge" title={t('routes.continueText')}>
           continue
         </span>
+      )}
+      {route.file !== parent?.file && (
+        <span className="badge mono">{visibleText(route.file ?? '')}</span>
       )}
       {route.muted !== undefined && <MuteBadge mute={route.muted} />}
       {route.groups > 0 && (

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { StatusResponse } from '../../contract/status.ts';
+import type { InvalidTeamFile, StatusResponse } from '../../contract/status.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useConfiguration } from '../queries/configuration.ts';
 import { useReloadFailures, useStatus } from '../queries/server.ts';
@@ -31,6 +31,7 @@ export function StatusPage(): ReactElement {
     <div className="page">
       <h1>{t('nav.status')}</h1>
       <ReloadFailures status={data} />
+      <InvalidTeamFiles of={data.config.invalidTeamFiles ?? []} />
       <WebFileError error={data.config.webFileError} />
       <ChangedFiles of={data.config.changedFiles} />
       <UnreadableFiles />
@@ -65,6 +66,23 @@ function ReloadFailures({ status }: { readonly status: StatusResponse }): readon
       <pre>{visibleText(error)}</pre>
       <span className="soft">
         {t('status.stillOld')} <Time at={loadedAt} />
+      </span>
+    </WarningBox>
+  ));
+}
+
+function InvalidTeamFiles({
+  of,
+}: {
+  readonly of: readonly InvalidTeamFile[];
+}): readonly ReactElement[] {
+  const t = useT();
+  return of.map(({ team, error, hasPreviousVersion }) => (
+    <WarningBox key={team} className="warning-bad">
+      <strong>{t('status.teamFileInvalid', { team: visibleText(team) })}</strong>
+      <pre>{visibleText(error)}</pre>
+      <span className="soft">
+        {t(hasPreviousVersion ? 'status.teamFileStillOld' : 'status.teamFileSkipped')}
       </span>
     </WarningBox>
   ));

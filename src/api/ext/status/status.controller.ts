@@ -10,6 +10,7 @@ import { ActiveConfig } from '../../../config/active-config.ts';
 import { ChangedFiles } from '../../../config/changed-files.ts';
 import { ConfigDrift } from '../../../config/config-drift.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
+import { invalidTeamFiles } from '../../../config/teams/invalid-team-files.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { ExplainService } from '../../../explain/explain.service.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
@@ -59,7 +60,8 @@ export class StatusController {
     const nowMs = this.clock.now();
     const { build, nodeVersion, startedAtMs } = this.server;
     const { configText, loadedAtMs } = this.config.current;
-    const { lastLoad } = this.reloader;
+    const { lastLoad, teams } = this.reloader;
+    const invalidTeams = invalidTeamFiles(teams);
     const { name, ...cluster } = this.cluster.status;
     const database = this.cluster.database?.state.status;
     const { problems, unsaved } = this.storage;
@@ -78,6 +80,7 @@ export class StatusController {
         loadedAt: toTimestamp(loadedAtMs),
         ...(changedFiles.length > 0 && { changedFiles }),
         ...(webFileError !== undefined && { webFileError }),
+        ...(invalidTeams.length > 0 && { invalidTeamFiles: invalidTeams }),
         lastReload: {
           at: toTimestamp(lastLoad.atMs),
           ...(lastLoad.error === undefined ? {} : { error: lastLoad.error }),

@@ -8,13 +8,15 @@ import type { ConfigPaths, ReplayRequest } from '../replayer.ts';
 import type { Config } from '../../../config/config.ts';
 import { readExtensions } from '../../../config/extension-files/read.ts';
 import { type FileText, filesOf } from '../../../config/extension-files/texts.ts';
-import { loadConfig, type LoadedConfig, type LoadOptions } from '../../../config/load.ts';
+import { loadConfig, type LoadOptions } from '../../../config/load.ts';
 import {
   type ConfigWarning,
   formatPath,
   type Path,
   redactConfigError,
 } from '../../../config/problem.ts';
+import { loadWithTeams, withTeams } from '../../../config/teams/load-teams.ts';
+import type { TeamsText } from '../../../config/teams/read.ts';
 import { rotationWarnings } from '../../../config/warnings/rotations.ts';
 import { scheduleConflictWarnings } from '../../../config/warnings/schedule-conflicts.ts';
 import { scheduleGapWarnings } from '../../../config/warnings/schedule-gaps.ts';
@@ -29,7 +31,7 @@ import { type ConfigFactory, offlineConfig } from '../../../app/virtual/offline-
 import { type Destination, destinationsOf } from './destinations.ts';
 import { digestOf, type TemplateResolver } from './digest.ts';
 
-/** A node of the main file. */
+/** A node of the main file or of a team's file. */
 interface Place {
   readonly path: string;
   /** `file:line`. */
@@ -69,7 +71,7 @@ export interface ReplayConfig {
   readonly rename: (receiver: string) => string;
 }
 
-/** Reads both configuration files and the templates, and nothing else. */
+/** Reads the configuration files and the templates, and nothing else. */
 export async function loadReplayConfig(
   paths: ConfigPaths,
   { features, env, renames, recording }: ReplayRequest,
@@ -82,7 +84,7 @@ export async function loadReplayConfig(
     mode: matcherModeOf(features),
     env,
   };
-  const loaded = load(options);
+  const loaded = await redacting(() => loadWithTeams(options));
   const { config, locators } = loaded;
   const configOf = await offlineConfig(withoutGeneratedAlerts(config));
   // Rejects invalid templates before the other configuration is played.
@@ -97,7 +99,8 @@ export async function loadReplayConfig(
 
   const rename = (receiver: string): string => renames.get(receiver) ?? receiver;
   const locate = (keys: Path): Place => {
-    const [path, location] = [formatPath(keys), `${paths.main}:${locators.main.lineOf(keys)}`];
+    const found = locators.main.locate(keys);
+    const [path, location] = [formatPath(found.path), `${found.file}:${found.line}`];
     return { path, location, name: `${path} (${location})` };
   };
   const tree = new RouteTree(config.route);
@@ -113,7 +116,7 @@ export async function loadReplayConfig(
   visit(tree.root, ['route'], []);
   const match: ReplayConfig['match'] = (labels) =>
     tree.match(labels).flatMap((route) => routes.get(route) ?? []);
-  const written = loadAsWritten(options);
+  const written = await redacting(() => loadAsWritten(options, loaded.teamsText));
   const resolveTemplates: TemplateResolver = (text) => library.fingerprint(text);
   const destinations = new Map(
     written.receivers.map((each) => [
@@ -144,22 +147,23 @@ export async function loadReplayConfig(
 }
 
 /** Errors end up in CI logs. */
-function load(options: LoadOptions): LoadedConfig {
+async function redacting<T>(load: () => T | Promise<T>): Promise<T> {
   try {
-    return loadConfig(options);
+    return await load();
   } catch (error) {
     throw redactConfigError(error);
   }
 }
 
 /** Loads the files as if they were in the working directory, so that a relative path is equal in two checkouts. */
-function loadAsWritten({ extensions, ...main }: LoadOptions): Config {
+function loadAsWritten({ extensions, ...main }: LoadOptions, teams: TeamsText | undefined): Config {
   const moved = ({ file, text }: FileText): FileText => ({ file: basename(file), text });
   const inWorkingDirectory = extensions && {
     directory: '.',
     files: filesOf(extensions).map(moved),
   };
-  return load({ ...main, ...moved(main), extensions: inWorkingDirectory }).config;
+  const options = { ...main, ...moved(main), extensions: inWorkingDirectory };
+  return withTeams(loadConfig(options), options, teams).config;
 }
 
 function read<T>(file: string, reader: (path: string) => Promise<T>): Promise<T> {

@@ -55,8 +55,10 @@ export function* routeChanges(
       (each) =>
         (counterparts.get(each)?.route.index ?? -1) > before.route.index && compete(each, route),
     );
-    if (overtaker !== undefined)
-      yield `comes later in the order than ${overtaker.path}, which can match the same alerts`;
+    if (overtaker !== undefined) {
+      const name = overtaker.route.teamFile === undefined ? overtaker.path : overtaker.name;
+      yield `comes later in the order than ${name}, which can match the same alerts`;
+    }
     const inherited = inheritableChanges(parent);
     const changes = [
       ...conditionChanges(before, old, route, now),

@@ -36,6 +36,9 @@ export const status = {
   'status.webFileInvalid': 'Web configuration file not applied',
   'status.webFileStillOld':
     'The previous settings are still active. Changes to users apply if the file has a readable list of them.',
+  'status.teamFileInvalid': 'File of team {team} not applied',
+  'status.teamFileStillOld': 'Its previous version is active until this server restarts.',
+  'status.teamFileSkipped': 'On this server, the team’s alerts follow the main file’s routes.',
   'status.reloadFailed': 'Last reload failed',
   'status.stillOld': 'Still running the configuration from',
   'status.database': 'Shared database',

@@ -35,6 +35,9 @@ export const status = {
   'status.webFileInvalid': 'Web 配置文件未生效',
   'status.webFileStillOld':
     '仍在使用之前的设置。如果文件中的用户列表可以读取，对用户的更改会生效。',
+  'status.teamFileInvalid': '团队 {team} 的配置文件未生效',
+  'status.teamFileStillOld': '本服务器重启之前，仍使用该文件的上一版本。',
+  'status.teamFileSkipped': '在本服务器上，该团队的告警按主配置文件的路由发送。',
   'status.reloadFailed': '上次重新加载被拒绝',
   'status.stillOld': '仍在使用以下时间的配置：',
   'status.database': '共享数据库',

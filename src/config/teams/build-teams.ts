@@ -1,0 +1,51 @@
+import type { Steps } from '../../base/time-slices.ts';
+import type { Config } from '../config.ts';
+import { type LoadedConfig, loadExtensions, loadMain, type LoadOptions } from '../load.ts';
+import { ConfigError, type ConfigProblem } from '../problem.ts';
+import { mergeTeams } from './merge-teams.ts';
+import { findForeignReferences } from './names.ts';
+import type { TeamsConfig } from './schema.ts';
+import type { TeamFile } from './team-file.ts';
+
+/** What the teams are added to. */
+export interface SharedConfig {
+  readonly loaded: LoadedConfig;
+  readonly options: LoadOptions;
+  readonly settings: TeamsConfig;
+  /** Finds the errors that need I/O, and that would otherwise make the server reject the whole configuration. */
+  readonly check?: ((loaded: LoadedConfig) => readonly ConfigProblem[]) | undefined;
+}
+
+/** The shared configuration with exactly these teams, or the problems of the first stage that fails. */
+export function* buildTeams(
+  { loaded: shared, options, settings, check }: SharedConfig,
+  teams: readonly TeamFile[],
+): Steps<LoadedConfig | ConfigError> {
+  try {
+    const locators = yield* mergeTeams(shared.locators, teams, settings);
+    const main = yield* loadMain(locators.main, options);
+    const merged = {
+      ...main,
+      route: withTeamFiles(main.route, teams),
+      teams: { origin: locators.main.origin, shared: shared.config },
+    };
+    const loaded = yield* loadExtensions(merged, locators, options);
+    const files = new Set(teams.map(({ source }) => source.file));
+    const problems = [
+      ...(yield* findForeignReferences(teams, shared.config.extensions?.people ?? [])),
+      ...(check?.(loaded) ?? []).filter(({ file }) => files.has(file)),
+    ];
+    return problems.length === 0 ? loaded : new ConfigError(problems);
+  } catch (error) {
+    if (error instanceof ConfigError) return error;
+    throw error;
+  }
+}
+
+function withTeamFiles(root: Config['route'], teams: readonly TeamFile[]): Config['route'] {
+  const routes = root.routes.map((route, index) => {
+    const team = teams[index];
+    return team ? { ...route, teamFile: { team: team.name, path: team.source.file } } : route;
+  });
+  return { ...root, routes };
+}

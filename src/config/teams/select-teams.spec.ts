@@ -1,0 +1,114 @@
+import { describe, expect, it } from '@jest/globals';
+import { invalidTeamFiles } from './invalid-team-files.ts';
+import { errorsOf, EXTENSIONS, load, type Loaded, teamFile } from './testing/teams.ts';
+
+const TEAMS = { api: teamFile('api'), db: teamFile('db'), web: teamFile('web') };
+
+/** The text that is in effect for each team. */
+function versionsOf({ teams }: Loaded): Record<string, string> {
+  return Object.fromEntries(Array.from(teams.versions, ([name, { text }]) => [name, text]));
+}
+
+describe.each([
+  ['a syntax error', `${TEAMS.db}]`],
+  ['an undefined receiver', TEAMS.db.replace('receiver: db', 'receiver: x')],
+  ['an undefined contact method', TEAMS.db.replace('by: push', 'by: x')],
+  ['a person for whom a shared contact method fails', TEAMS.db.replace('http://push', 'push')],
+  ["another team's receiver", TEAMS.db.replace('receiver: db', 'receiver: web')],
+  ["another team's schedule", TEAMS.db.replace('schedule: db', 'schedule: web')],
+  ["another team's person", TEAMS.db.replace('[db-person]', '[web-person]')],
+  ["another team's sign-in name", TEAMS.db.replace('db-person,', 'db-person, user: web-person,')],
+])('a team file with %s', (_title, db) => {
+  it('is omitted at startup', () => {
+    const loaded = load({ ...TEAMS, db });
+    expect(versionsOf(loaded)).toEqual({ api: TEAMS.api, web: TEAMS.web });
+    expect(loaded.config.route.routes.map(({ receiver }) => receiver)).toEqual([
+      'api',
+      'web',
+      'audit',
+    ]);
+    expect(invalidTeamFiles(loaded.teams)).toMatchObject([
+      { team: 'db', hasPreviousVersion: false },
+    ]);
+  });
+
+  it("keeps its previous version over several reloads, which apply the others' changes", () => {
+    const web = TEAMS.web.replace('http://web/', 'http://new/');
+    const running = load({ ...TEAMS, db }, { running: load(TEAMS) });
+    const loaded = load({ ...TEAMS, db, web }, { running });
+    expect(versionsOf(loaded)).toEqual({ ...TEAMS, web });
+    expect(invalidTeamFiles(loaded.teams)).toMatchObject([
+      { team: 'db', hasPreviousVersion: true },
+    ]);
+    expect(errorsOf(load(TEAMS, { running: loaded }))).toEqual([]);
+  });
+});
+
+describe('a name in two teams', () => {
+  const db = teamFile('db', 'alice');
+
+  it('stays with the team that runs with it, even if that team has changed too', () => {
+    const running = load({ db });
+    for (const current of [db, `${db}# Edited.`]) {
+      const loaded = load({ api: teamFile('api', 'alice'), db: current }, { running });
+      expect(versionsOf(loaded)).toEqual({ db: current });
+      expect(errorsOf(loaded)[0]).toContain(
+        'person "alice" is already defined in etc/teams/db.yml',
+      );
+    }
+  });
+
+  it('stays with the original of a copied file at startup', () => {
+    expect(versionsOf(load({ api: db, db }))).toEqual({ db });
+  });
+
+  it('is not taken by a file that is invalid', () => {
+    const api = teamFile('api', 'alice').replace('by: push', 'by: x');
+    expect(versionsOf(load({ api, db }))).toEqual({ db });
+  });
+
+  it('can move from one team to another in one reload', () => {
+    const moved = { api: teamFile('api', 'alice'), db: TEAMS.db };
+    expect(versionsOf(load(moved, { running: load({ api: TEAMS.api, db }) }))).toEqual(moved);
+  });
+});
+
+describe('a person in the shared files', () => {
+  it('can be a member in several teams, even if one has a receiver of that name', () => {
+    const extensions = `${EXTENSIONS}people: [{ name: web, url: 'http://push/' }]`;
+    const db = TEAMS.db.replace('[db-person]', '[web]');
+    const web = TEAMS.web.replace('[web-person]', '[web]');
+    expect(errorsOf(load({ db, web }, { extensions }))).toEqual([]);
+  });
+});
+
+describe('a reload', () => {
+  it('removes a team whose file is deleted', () => {
+    expect(versionsOf(load({ db: TEAMS.db }, { running: load(TEAMS) }))).toEqual({ db: TEAMS.db });
+  });
+
+  it('keeps a team whose file is truncated, and only warns about a new empty file', () => {
+    const loaded = load({ ...TEAMS, db: '', later: '# To do' }, { running: load(TEAMS) });
+    expect(versionsOf(loaded)).toEqual(TEAMS);
+    expect(loaded.teams.invalid.map(({ name }) => name)).toEqual(['db']);
+    expect(loaded.warnings).toMatchObject([{ code: 'file_skipped', file: 'etc/teams/later.yml' }]);
+  });
+
+  it('fails if the shared files break a running team, unless its file changes with them', () => {
+    const options = {
+      extensions: EXTENSIONS.replace('name: push', 'name: app'),
+      running: load({ db: TEAMS.db }),
+    };
+    for (const db of [TEAMS.db, `${TEAMS.db}# Edited.`])
+      expect(() => load({ db }, options)).toThrow('undefined contact method "push"');
+    expect(errorsOf(load({ db: TEAMS.db.replace('by: push', 'by: app') }, options))).toEqual([]);
+  });
+});
+
+describe('invalidTeamFiles', () => {
+  it('redacts secrets', () => {
+    const loaded = load({ db: TEAMS.db.replace("url: 'http://db/'", "timeout: 's3cr3t-t0k3n'") });
+    expect(errorsOf(loaded).join()).toContain('s3cr3t');
+    expect(JSON.stringify(invalidTeamFiles(loaded.teams))).not.toContain('s3cr3t');
+  });
+});
