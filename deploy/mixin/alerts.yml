@@ -54,6 +54,15 @@ groups:
           summary: The extensions file refers to undefined receivers or time intervals.
           description: '{{ $labels.instance }} skips {{ $value }} references, so escalations or planned silences may not apply. Its log and `tocsin check-config` list them.'
 
+      - alert: TocsinTeamFileInvalid
+        expr: max_over_time(tocsin_config_team_file_invalid[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: A team's file is invalid.
+          description: '{{ $labels.instance }} rejected {{ $labels.file }}. {{ if eq $labels.fallback "main_routes" }}The alerts of that team follow the routes of the main file.{{ else }}Its previous version is active until the next restart.{{ end }} Its log and `tocsin check-config` show the error.'
+
       - alert: TocsinConfigInconsistent
         expr: |
           count by (job) (count_values by (job) ("hash", alertmanager_config_hash)) > 1 and on (job) job:tocsin:present

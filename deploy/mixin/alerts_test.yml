@@ -342,6 +342,29 @@ tests:
         exp_samples:
           - { labels: '{alertname="TocsinConfigReferencesSkipped", instance="a"}', value: 1 }
 
+  - name: a team's file is invalid
+    interval: 1m
+    input_series:
+      - series: tocsin_build_info{job="tocsin", instance="a"}
+        values: 1x60
+      - series: tocsin_config_team_file_invalid{job="tocsin", instance="a", file="teams/db.yml", fallback="main_routes"}
+        values: 1x60
+    alert_rule_test:
+      - alertname: TocsinTeamFileInvalid
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels:
+              {
+                severity: warning,
+                job: tocsin,
+                instance: a,
+                file: teams/db.yml,
+                fallback: main_routes,
+              }
+            exp_annotations:
+              summary: A team's file is invalid.
+              description: a rejected teams/db.yml. The alerts of that team follow the routes of the main file. Its log and `tocsin check-config` show the error.
+
   - name: a job with another name is recognized, also after it has gone down, and other jobs are ignored
     interval: 1m
     input_series:
