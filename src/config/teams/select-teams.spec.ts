@@ -17,6 +17,7 @@ describe.each([
   ["another team's receiver", TEAMS.db.replace('receiver: db', 'receiver: web')],
   ["another team's schedule", TEAMS.db.replace('schedule: db', 'schedule: web')],
   ["another team's person", TEAMS.db.replace('[db-person]', '[web-person]')],
+  ['a person named everyone', teamFile('db', 'everyone')],
   ["another team's sign-in name", TEAMS.db.replace('db-person,', 'db-person, user: web-person,')],
 ])('a team file with %s', (_title, db) => {
   it('is omitted at startup', () => {

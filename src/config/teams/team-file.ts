@@ -4,6 +4,7 @@ import { fromNode, type Issue, list, object, readTree } from '../../base/schema/
 import type { Steps } from '../../base/time-slices.ts';
 import { readYamlInSteps } from '../../base/yaml/document.ts';
 import { nodeAt } from '../../base/yaml/source.ts';
+import { EVERYONE } from '../../receivers/escalation-schema.ts';
 import { type Env, EnvExpander } from '../expand-env.ts';
 import type { FileText } from '../extension-files/texts.ts';
 import { ProblemLocator } from '../problem-locator.ts';
@@ -77,6 +78,7 @@ function issuesOf(tree: Tree | undefined): readonly Issue[] {
   return [
     ...routeIssues(nodeAt(tree, ['route'])),
     ...itemsOf(tree, 'receivers').flatMap(receiverIssues),
+    ...itemsOf(tree, 'people').flatMap(personIssues),
     ...itemsOf(tree, 'grants').flatMap(grantIssues),
   ];
 }
@@ -118,6 +120,13 @@ function receiverIssues(receiver: Tree, index: number): readonly Issue[] {
   return name.includes('/')
     ? [issueAt(['receivers', index, 'name'], 'invalid name: expected a name without a slash')]
     : [];
+}
+
+/** A person with this name would be the recipient of `to: everyone` in all files. */
+function personIssues(person: Tree, index: number): readonly Issue[] {
+  if (textAt(person, ['name']) !== EVERYONE) return [];
+  const message = `invalid name: "${EVERYONE}" is reserved for all members of a schedule`;
+  return [issueAt(['people', index, 'name'], message)];
 }
 
 function grantIssues(grant: Tree, index: number): readonly Issue[] {
