@@ -2,8 +2,9 @@ import type { Steps } from '../../base/time-slices.ts';
 import type { Config } from '../config.ts';
 import { type LoadedConfig, loadExtensions, loadMain, type LoadOptions } from '../load.ts';
 import { ConfigError, type ConfigProblem } from '../problem.ts';
+import { findForeignMembers } from './members.ts';
 import { mergeTeams } from './merge-teams.ts';
-import { findForeignReferences } from './names.ts';
+import { findForeignReferences, ownersOf } from './names.ts';
 import type { TeamsConfig } from './schema.ts';
 import type { TeamFile } from './team-file.ts';
 
@@ -31,8 +32,10 @@ export function* buildTeams(
     };
     const loaded = yield* loadExtensions(merged, locators, options);
     const files = new Set(teams.map(({ source }) => source.file));
+    const owners = yield* ownersOf(teams);
     const problems = [
-      ...(yield* findForeignReferences(teams, shared.config.extensions?.people ?? [])),
+      ...(yield* findForeignReferences(teams, owners)),
+      ...(yield* findForeignMembers(loaded.config, owners, options.nowMs)),
       ...(check?.(loaded) ?? []).filter(({ file }) => files.has(file)),
     ];
     return problems.length === 0 ? loaded : new ConfigError(problems);

@@ -14,17 +14,17 @@ const NOUNS = {
   silences: 'silence',
 } as const;
 
-/** What the value of each key can refer to. A member who is not a person is a receiver. */
-const REFERENCES: ReadonlyMap<unknown, readonly string[]> = new Map([
-  ['receiver', [NOUNS.receivers]],
-  ['otherwise', [NOUNS.receivers]],
-  ['time_intervals', [NOUNS.time_intervals]],
-  ['mute_time_intervals', [NOUNS.time_intervals]],
-  ['active_time_intervals', [NOUNS.time_intervals]],
-  ['schedule', [NOUNS.schedules]],
-  ['to', [NOUNS.people]],
-  ['members', [NOUNS.people, NOUNS.receivers]],
-  ['substitutes', [NOUNS.people, NOUNS.receivers]],
+type Noun = (typeof NOUNS)[keyof typeof NOUNS] | 'sign-in name';
+
+/** What the value of each key refers to. For a schedule's members, see `findForeignMembers`. */
+const REFERENCES: ReadonlyMap<unknown, Noun> = new Map([
+  ['receiver', NOUNS.receivers],
+  ['otherwise', NOUNS.receivers],
+  ['time_intervals', NOUNS.time_intervals],
+  ['mute_time_intervals', NOUNS.time_intervals],
+  ['active_time_intervals', NOUNS.time_intervals],
+  ['schedule', NOUNS.schedules],
+  ['to', NOUNS.people],
 ]);
 
 /** Maps with user-defined keys, which could be called `receiver`. */
@@ -41,8 +41,13 @@ interface Definition {
   /** Such as `receiver "db"`. */
   readonly id: string;
   readonly name: string;
+  readonly team: TeamFile;
+  /** Of the name. */
   readonly path: Path;
 }
+
+/** The teams' definitions, by ID. It lacks those of the shared files. */
+export type Owners = ReadonlyMap<string, Definition>;
 
 /**
  * The teams that define a name of another team. The lower `rankOf` keeps the name. Within a rank, a team loses if it has
@@ -89,35 +94,41 @@ export function* findCollisions(
   return collisions;
 }
 
-/** The references to other teams' names, which would fail whenever that team's file does. `teams` must have unique names. */
+/** `teams` must have unique names. */
+export function* ownersOf(teams: readonly TeamFile[]): Steps<Owners> {
+  const owners = new Map<string, Definition>();
+  yield* forEachInSteps(teams, (team) => {
+    for (const each of definitionsOf(team)) owners.set(each.id, each);
+  });
+  return owners;
+}
+
+/** The references to other teams' names, which would fail whenever that team's file does. */
 export function* findForeignReferences(
   teams: readonly TeamFile[],
-  sharedPeople: readonly { readonly name: string }[],
+  owners: Owners,
 ): Steps<readonly ConfigProblem[]> {
-  const owners = new Map<string, TeamFile | undefined>(
-    sharedPeople.map(({ name }) => [idOf(NOUNS.people, name), undefined]),
-  );
-  yield* forEachInSteps(teams, (team) => {
-    for (const { id } of definitionsOf(team)) owners.set(id, team);
-  });
   const problems: ConfigProblem[] = [];
   yield* forEachInSteps(teams, (team) => {
-    for (const { ids, path } of referencesOf(team)) {
-      const id = ids.find((each) => owners.has(each)) ?? '';
-      const owner = owners.get(id) ?? team;
-      if (owner === team) continue;
-      const message = `${id} belongs to ${owner.source.file}: to use it in several teams, move it to a shared file`;
-      problems.push(team.locator.problem(issueAt(path, message, 'undefined_name')));
+    for (const { id, path } of referencesOf(team)) {
+      const owner = owners.get(id);
+      if (owner && owner.team !== team) problems.push(foreignNameProblem(team, path, owner));
     }
   });
   return problems;
 }
 
-function definitionsOf({ locator: { document } }: TeamFile): readonly Definition[] {
+export function foreignNameProblem(user: TeamFile, path: Path, owner: Definition): ConfigProblem {
+  const message = `${owner.id} belongs to ${owner.team.source.file}: to use it in several teams, move it to a shared file`;
+  return user.locator.problem(issueAt(path, message, 'undefined_name'));
+}
+
+function definitionsOf(team: TeamFile): readonly Definition[] {
+  const { document } = team.locator;
   const definitions: Definition[] = [];
-  const add = (noun: string, path: Path): void => {
+  const add = (noun: Noun, path: Path): void => {
     const name = textAt(document.tree, path);
-    if (name !== undefined) definitions.push({ id: idOf(noun, name), name, path });
+    if (name !== undefined) definitions.push({ id: idOf(noun, name), name, team, path });
   };
   for (const key of Object.keys(NOUNS) as (keyof typeof NOUNS)[])
     for (const [index, item] of itemsOf(document.tree, key).entries()) {
@@ -128,19 +139,19 @@ function definitionsOf({ locator: { document } }: TeamFile): readonly Definition
   return definitions;
 }
 
-function* referencesOf({ locator }: TeamFile): Generator<{ ids: readonly string[]; path: Path }> {
+function* referencesOf({ locator }: TeamFile): Generator<{ id: string; path: Path }> {
   const { tree } = locator.document;
   const inReceivers = itemsOf(tree, 'receivers').flatMap((_item, index) =>
     ['escalation', 'follow_ups', 'on_call'].map((key) => ['receivers', index, key]),
   );
   for (const root of [['route'], ['schedules'], ['silences'], ...inReceivers])
     for (const { scalar, path } of scalarsOf(nodeAt(tree, root), root)) {
-      const nouns = REFERENCES.get(path.findLast((part) => typeof part === 'string'));
-      if (nouns !== undefined && !FREE_FORM_KEYS.has(path.at(-2)))
-        yield { ids: nouns.map((noun) => idOf(noun, scalar.text)), path };
+      const noun = REFERENCES.get(path.findLast((part) => typeof part === 'string'));
+      if (noun !== undefined && !FREE_FORM_KEYS.has(path.at(-2)))
+        yield { id: idOf(noun, scalar.text), path };
     }
 }
 
-function idOf(noun: string, name: string): string {
+export function idOf(noun: Noun, name: string): string {
   return `${noun} ${JSON.stringify(name)}`;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { invalidTeamFiles } from './invalid-team-files.ts';
-import { errorsOf, EXTENSIONS, load, type Loaded, teamFile } from './testing/teams.ts';
+import { errorsOf, EXTENSIONS, load, type Loaded, MAIN, teamFile } from './testing/teams.ts';
 
 const TEAMS = { api: teamFile('api'), db: teamFile('db'), web: teamFile('web') };
 
@@ -80,6 +80,49 @@ describe('a person in the shared files', () => {
     const db = TEAMS.db.replace('[db-person]', '[web]');
     const web = TEAMS.web.replace('[web-person]', '[web]');
     expect(errorsOf(load({ db, web }, { extensions }))).toEqual([]);
+  });
+});
+
+describe("a schedule's member who is not in the team's people", () => {
+  const receiver = (name: string): string =>
+    `{ name: ${name}, webhook_configs: [{ url: 'http://x/' }] }`;
+  const db = TEAMS.db.replace('[db-person]', '[carol]');
+  const escalation = 'escalation: { schedule: db, steps: [{ by: push }] }';
+  const withReceiver = TEAMS.web.replace('receivers:', `receivers:\n  - ${receiver('carol-push')}`);
+  const withPerson = teamFile('web', 'carol');
+
+  it.each([
+    ['a step', db],
+    ['on_call', db.replace(escalation, 'on_call: { schedule: db, suffix: -push }')],
+    [
+      'a notice',
+      db
+        .replace(escalation, '')
+        .replace('UTC,', 'UTC, notices: [{ name: soon, before: 1h, by: push }],'),
+    ],
+  ])("cannot be another team's receiver in %s", (_title, text) => {
+    expect(errorsOf(load({ db: text, web: withReceiver }))).toEqual([
+      expect.stringMatching(/db.yml.* receiver "carol-push" belongs to etc\/teams\/web.yml/),
+    ]);
+  });
+
+  it.each([
+    ['receiver', withReceiver],
+    ['person', withPerson],
+  ])('stays a shared receiver if another team adds a %s that would hide it', (_title, web) => {
+    const main = MAIN.replace('receivers: [', `receivers: [${receiver('carol')}, `);
+    const extensions = `${EXTENSIONS}receivers: [{ name: audit, ${escalation} }]
+${db.slice(db.indexOf('schedules:'))}`;
+    for (const loaded of [load({ db, web }, { main }), load({ web }, { main, extensions })])
+      expect(errorsOf(loaded)).toEqual([
+        expect.stringMatching(/^etc\/teams\/web.yml.* instead of receiver "carol"/),
+      ]);
+  });
+
+  it("can be a former member with the name of another team's person", () => {
+    const rotations = `members: [carol], end: '2021-01-04T09:00' }, { start: '2021-01-04T09:00', members: [db-person]`;
+    const text = db.replace('members: [carol]', rotations);
+    expect(errorsOf(load({ db: text, web: withPerson }))).toEqual([]);
   });
 });
 
