@@ -73,6 +73,14 @@ grants: [{ to: ['group:db'], role: responder }]`;
     ]);
   });
 
+  it("applies to its schedules, so that the team's responders can override them", () => {
+    const { extensions } = load(TEAMS).config;
+    expect(extensions?.schedules.map(({ matchers }) => String(matchers))).toEqual([
+      'team="db"',
+      'team="web"',
+    ]);
+  });
+
   it('does not turn on access control', () => {
     const { config, warnings } = load({ db: `${DB}grants: [{ to: [anyone], role: responder }]` });
     expect(config.extensions?.access).toBeUndefined();

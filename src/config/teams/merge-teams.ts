@@ -100,7 +100,7 @@ function additionsOf(
         return Object.keys(extension).length > 1 ? extension : undefined;
       }),
       people: items('people'),
-      schedules: items('schedules'),
+      schedules: items('schedules', scoped),
       silences: items('silences', scoped),
       // A team must not turn on access control.
       'access.grants': hasAccess ? items('grants', scoped) : [],
