@@ -2,7 +2,7 @@
 export class Barrier {
   #parties: number;
   #arrived = 0;
-  #round = Promise.withResolvers<void>();
+  #round = Promise.withResolvers<undefined>();
 
   constructor(parties: number) {
     this.#parties = parties;
@@ -24,7 +24,7 @@ export class Barrier {
 
   #releaseIfComplete(): void {
     if (this.#arrived < this.#parties) return;
-    this.#round.resolve();
+    this.#round.resolve(undefined);
     this.#round = Promise.withResolvers();
     this.#arrived = 0;
   }

@@ -11,7 +11,7 @@ it('erases the headers of the first post of alerts without a query, after its re
   const results: Promise<{ before: unknown; hasSecret: boolean }>[] = [];
   server.post('/*', (request, reply) => {
     const http = { getRequest: () => request, getResponse: () => reply };
-    retained.offer(stub<ExecutionContext>({ switchToHttp: () => http as never }));
+    retained.offer(stub<ExecutionContext>({ switchToHttp: () => http }));
     const before = request.headers.authorization;
     const hasSecret = (): boolean =>
       JSON.stringify([request.headers, request.raw.rawHeaders]).includes('secret');
