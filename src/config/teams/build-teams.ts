@@ -5,6 +5,7 @@ import { ConfigError, type ConfigProblem } from '../problem.ts';
 import { findForeignMembers } from './members.ts';
 import { mergeTeams } from './merge-teams.ts';
 import { findForeignReferences, ownersOf } from './names.ts';
+import type { SavedVersions } from './saved-versions.ts';
 import type { TeamsConfig } from './schema.ts';
 import type { TeamFile } from './team-file.ts';
 
@@ -13,6 +14,8 @@ export interface SharedConfig {
   readonly loaded: LoadedConfig;
   readonly options: LoadOptions;
   readonly settings: TeamsConfig;
+  /** The versions that the previous process ran. */
+  readonly saved?: Pick<SavedVersions, 'has'> | undefined;
   /** Finds the errors that need I/O, and that would otherwise make the server reject the whole configuration. */
   readonly check?: ((loaded: LoadedConfig) => readonly ConfigProblem[]) | undefined;
 }

@@ -1,5 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
+import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { invalidTeamFiles } from './invalid-team-files.ts';
+import { SavedVersions } from './saved-versions.ts';
 import { errorsOf, EXTENSIONS, load, type Loaded, MAIN, teamFile } from './testing/teams.ts';
 
 const TEAMS = { api: teamFile('api'), db: teamFile('db'), web: teamFile('web') };
@@ -57,6 +59,19 @@ describe('a name in two teams', () => {
         'person "alice" is already defined in etc/teams/db.yml',
       );
     }
+  });
+
+  it('stays with the team that ran with it before a restart', () => {
+    let content: string | undefined;
+    const file = {
+      read: () => content,
+      write: (text: string) => Promise.resolve(void (content = text)),
+    };
+    new SavedVersions(file, new MemoryLogger()).save(load({ api: TEAMS.api, db }).teams.versions);
+    const files = { api: teamFile('api', 'alice'), db };
+    const saved = new SavedVersions(file, new MemoryLogger());
+    expect(versionsOf(load(files, { saved }))).toEqual({ db });
+    expect(versionsOf(load(files))).toEqual({ api: files.api });
   });
 
   it('stays with the original of a copied file at startup', () => {

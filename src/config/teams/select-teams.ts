@@ -30,7 +30,12 @@ export function* selectTeams(
   const rejected = new Map<TeamFile, readonly ConfigProblem[]>();
   const isRunning = ({ name, source, problems }: TeamFile): boolean =>
     problems.length === 0 && running.get(name)?.text === source.text;
-  const rankOf = (team: TeamFile): number => (isRunning(team) ? 0 : running.has(team.name) ? 1 : 2);
+  const { saved } = shared;
+  const unchanged = new Set(
+    running.size === 0 ? files.filter(({ name, source }) => saved?.has(name, source.text)) : [],
+  );
+  const rankOf = (team: TeamFile): number =>
+    isRunning(team) || unchanged.has(team) ? 0 : running.has(team.name) ? 1 : 2;
 
   function* reject(invalid: ProblemsByTeam): Steps<void> {
     for (const [team, problems] of invalid) {

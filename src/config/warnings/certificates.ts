@@ -23,7 +23,7 @@ export function certificateWarnings(
       try {
         tlsOptions(tls, readTlsNow(tls, readTextNow), contexts);
       } catch (error) {
-        const message = `${messageOf(error)}; the server does not start without a valid certificate`;
+        const message = `${messageOf(error)}; the server rejects this file without a valid certificate`;
         const [locator = locators.main, path] = contact
           ? [locators.extensions, ['contact_methods']]
           : [locators.main, ['receivers', index]];

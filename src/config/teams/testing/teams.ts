@@ -2,6 +2,7 @@ import { finish } from '../../../base/time-slices.ts';
 import { loadConfig, type LoadedConfig } from '../../load.ts';
 import { formatProblem } from '../../problem.ts';
 import { type LoadedTeams, loadTeams } from '../load-teams.ts';
+import type { SavedVersions } from '../saved-versions.ts';
 
 export const MAIN = `route:
   receiver: default
@@ -19,6 +20,8 @@ interface Options {
   readonly extensions?: string;
   /** The result of the previous load, for a reload. */
   readonly running?: Loaded;
+  /** What the previous process has saved, for a restart. */
+  readonly saved?: SavedVersions;
 }
 
 /** A team's file of eight lines, whose receiver pages one person. */
@@ -37,7 +40,7 @@ schedules:
 /** Loads as the server does. `texts` are the files of `etc/teams`, by team name. */
 export function load(
   texts: Readonly<Record<string, string>>,
-  { main = MAIN, extensions = EXTENSIONS, running }: Options = {},
+  { main = MAIN, extensions = EXTENSIONS, running, saved }: Options = {},
 ): Loaded {
   const options = {
     file: 'main/alertmanager.yml',
@@ -55,7 +58,7 @@ export function load(
     text,
   }));
   const text = { directory, files, unreadable: [], skipped: [] };
-  return finish(loadTeams({ loaded, options, settings }, text, running?.teams.versions));
+  return finish(loadTeams({ loaded, options, settings, saved }, text, running?.teams.versions));
 }
 
 export function errorsOf({ teams }: Loaded): readonly string[] {
