@@ -15,11 +15,7 @@ export function recoveredAlert(
   const isRecovery = !incoming.timeout && lifetimeMs(incoming) <= TIME_TOLERANCE_MS;
   if (!isRecovery || incoming.isFinal === true || isResolvedAt(existing, nowMs)) return undefined;
   const forMs = keepFiringMs(rules, existing.labels);
-  // The first recovery counts. Some senders repeat theirs forever, each time with a later end.
-  const recoveredAtMs = Math.min(
-    existing.recoveredAtMs ?? recoveryMs(existing, incoming),
-    nowMs + TIME_TOLERANCE_MS,
-  );
+  const recoveredAtMs = Math.min(recoveryMs(existing, incoming), nowMs + TIME_TOLERANCE_MS);
   if (forMs === 0 || recoveredAtMs + forMs <= nowMs) return undefined;
   return {
     labels: existing.labels,
@@ -38,12 +34,16 @@ export function recoveredAlert(
   };
 }
 
-/**
- * The sender's end is the same on every replica. It cannot precede the last firing message, which a second Prometheus may
- * have sent. A source's message reaches one replica, possibly minutes after its end.
- */
+/** When the delay begins. */
 function recoveryMs(existing: Alert, incoming: Alert): number {
+  const { recoveredAtMs, isEndExtended = false } = existing;
+  // The first recovery counts, because some senders repeat theirs forever, each time with a later end. During a downtime,
+  // however, the alert may have fired and recovered again.
+  if (recoveredAtMs !== undefined)
+    return isEndExtended ? Math.max(recoveredAtMs, incoming.endsAtMs) : recoveredAtMs;
+  // A source's message reaches one replica, possibly minutes after its end.
   if (storedIdentity(incoming) !== '') return incoming.updatedAtMs;
+  // The sender's end is the same on every replica. A second Prometheus may have reported the alert as firing since then.
   return Math.max(incoming.endsAtMs, existing.updatedAtMs);
 }
 

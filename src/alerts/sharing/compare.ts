@@ -1,12 +1,13 @@
 // Compares a peer's summary with the local state of an alert. `SharedAlerts` applies the result.
 import {
   type Alert,
+  type Firing,
   isResolvedAt,
   MAX_RESENT_LIFETIME_MS,
   TIME_TOLERANCE_MS,
   versionOf,
 } from '../alert.ts';
-import { isSameFiring, NO_FIRING, updatedFiring } from '../firing/firing.ts';
+import { hadBegunBy, isSameFiring, updatedFiring } from '../firing/firing.ts';
 import { predates } from '../firing/sender-times.ts';
 import { type AlertSummary, isSameTime, supersedes } from './alert-summary.ts';
 
@@ -88,9 +89,9 @@ export function isCoveredBy(theirs: AlertSummary, pending: AlertSummary): boolea
 /** Whether a peer's copy results from a message that the local copy has replaced. */
 export function isOutdated(theirs: AlertSummary, { existing, ours }: LocalState): boolean {
   if (ours === undefined) return false;
-  // A peer that has never had the alert could not apply `keep_firing` to the resent recovery.
+  // A peer that has missed this firing could not apply `keep_firing` to the resent recovery.
   const isRecovered = ours.status === 'firing' && existing?.recoveredAtMs !== undefined;
-  if (isRecovered && theirs.status === 'resolved' && theirs.firing.sinceMs === NO_FIRING.sinceMs)
+  if (isRecovered && theirs.status === 'resolved' && endedBefore(theirs.firing, ours.firing))
     return true;
   return predates(theirs, ours);
 }
@@ -129,6 +130,11 @@ function lacksResolvedAlert(
   if (ours === undefined) return existing === undefined;
   if (ours.status === 'firing' || end.version < ours.version) return false;
   return endsLater(end, ours) || (isStarting && existing === undefined);
+}
+
+/** An expiry leaves `afterMs` as it was, so the start must be earlier too. */
+function endedBefore({ hasEnded, sinceMs, afterMs }: Firing, later: Firing): boolean {
+  return hasEnded && !hadBegunBy(later, Math.max(sinceMs, afterMs));
 }
 
 function endsLater(a: AlertSummary, b: AlertSummary): boolean {

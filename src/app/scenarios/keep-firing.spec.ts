@@ -224,6 +224,40 @@ describe.each(TRANSPORTS)('keep_firing in a cluster with %s', (transport) => {
     expect(statuses(cluster)).toEqual(['firing', 'resolved']);
   });
 
+  it.each([
+    ['during an earlier recovery', 1],
+    ['after an earlier resolution', 7],
+  ])('is not cut short by a replica that was killed %s', async (_, killedAfterMinutes) => {
+    const [cluster, a, b] = await start();
+    const flap = async (...replicas: ClusterReplica[]) => {
+      const firing = { generatorUrl, startsAtMs: cluster.nowMs, endsAtMs: cluster.nowMs + 360_000 };
+      for (const replica of replicas) replica.post(firing);
+      await cluster.advance(5 * MINUTE_MS);
+      const resolved = { ...firing, endsAtMs: cluster.nowMs };
+      for (const replica of replicas) replica.post(resolved);
+      return resolved;
+    };
+    const first = await flap(a, b);
+    for (let i = 0; i < killedAfterMinutes; i++) {
+      await cluster.advance(MINUTE_MS);
+      for (const replica of [a, b]) replica.post(first);
+    }
+    await cluster.advance(10 * SECOND_MS);
+    await b.kill();
+    const second = await flap(a);
+    await cluster.advance(MINUTE_MS);
+    const before = statuses(cluster);
+    // Prometheus reaches it before its peer does.
+    cluster.network.isolated.add('b');
+    const restarted = await cluster.start('b', { disk: b.parts.disk });
+    restarted.post(second);
+    cluster.network.isolated.delete('b');
+    await cluster.advance(3 * MINUTE_MS);
+    expect([a.firing.length, restarted.firing.length, statuses(cluster)]).toEqual([1, 1, before]);
+    await cluster.advance(5 * MINUTE_MS);
+    expect(statuses(cluster)).toEqual([...before, 'resolved']);
+  });
+
   it("continues a source's alert under a new ID, on another replica", async () => {
     const [cluster, a, b] = await start();
     await post(cluster, a, problem('1'));
