@@ -31,8 +31,9 @@ export class KeepFiring implements Reloadable<KeepFiringConfig> {
   prepare({ config }: KeepFiringConfig): Commit {
     return () => {
       this.#rules = config.extensions?.keepFiring ?? [];
-      // Until then, ingestion costs nothing extra.
-      if (this.#rules.length > 0 && !this.#isStarted) this.#start();
+      if (this.#isStarted) return;
+      // Until then, ingestion costs nothing extra. A restored alert can outlast its rule.
+      if (this.#rules.length > 0 || this.store.snapshot().some(awaitsResolution)) this.#start();
     };
   }
 

@@ -114,6 +114,18 @@ describe('keep_firing on one server', () => {
     expect(engine.notified).toEqual(['02:00:30 chat A', '02:07:30 chat -A', '02:12:30 chat A']);
   });
 
+  it('closes a muted group after a restart without the rule', async () => {
+    const first = await recovered();
+    await first.silence('alertname', 'A', 10 * MINUTE_MS);
+    await first.reload({ extensions: 'keep_firing: []' });
+    await first.until('02:03');
+    const engine = await first.crash();
+    await engine.until('02:11');
+    engine.fire('A');
+    await engine.until('02:15');
+    expect(engine.notified.slice(-2).map((line) => line.slice(9))).toEqual(['chat -A', 'chat A']);
+  });
+
   it('says when the alert resolves, also after a restart, and then that it has resolved', async () => {
     const first = await recovered();
     await first.until('02:03');
