@@ -5,9 +5,13 @@ import { Engine } from '../../app/testing/engine.ts';
 import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
+import { finish } from '../../base/time-slices.ts';
 import { deliveryName, recipientName } from '../../contract/recipient-names.ts';
 import { ExplainService } from '../../explain/explain.service.ts';
+import { ActiveRoster } from '../../generation/active-roster.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
+import { ChangePlanner } from '../schedules/change-planner.ts';
+import { Overrides, type OverrideSnapshot } from '../schedules/overrides.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hooks.test/' }]";
 const MAIN = `
@@ -54,6 +58,17 @@ describe('a step to everyone', () => {
     await engine.override('ops', 'alice', HOUR_MS, absent);
     const present = ['alice', 'bob', 'carol'].filter((each) => each !== absent);
     expect(await pages(engine)).toEqual([EMAIL, ...calls('02:05:30', ...present)]);
+  });
+
+  it('lets a member without a shift or backup duty record an absence', async () => {
+    const engine = await start();
+    const draft = { id: 'holiday', person: 'carol', coveredBy: [], createdBy: '', comment: '' };
+    const period = { startsAtMs: undefined, endsAtMs: engine.clock.now() + HOUR_MS };
+    const roster = engine.app.get(ActiveRoster).current;
+    const planOf = (snapshot: OverrideSnapshot) =>
+      finish(new ChangePlanner(roster, snapshot).absence({ ...draft, ...period }));
+    await engine.settle(engine.app.get(Overrides).apply(planOf));
+    expect(await pages(engine)).toEqual([EMAIL, ...calls('02:05:30', 'alice', 'bob')]);
   });
 
   it('skips former and future members', async () => {

@@ -153,7 +153,9 @@ export class ChangePlanner {
       edits = yield* this.#withLeastConflict(edits, i, alternatives);
     }
     const plan = yield* this.#plan(edits);
-    if (edits.every(({ before }) => before === undefined) && !plan.hasEffect)
+    const hasEffect =
+      plan.hasEffect || schedules.some((each) => this.#roster.pagesWithEveryone(each, person));
+    if (edits.every(({ before }) => before === undefined) && !hasEffect)
       throw invalid(`absence has no effect: ${name} has no shift or backup duty in this period`, {
         type: 'noDuty',
         name: person,

@@ -107,6 +107,12 @@ export class Roster {
     return this.#bySchedule.get(schedule)?.some(({ config }) => config.next) === true;
   }
 
+  /** Whether a step with `to: everyone` includes the member, who then needs no shift to be paged. */
+  pagesWithEveryone(schedule: Schedule, member: string): boolean {
+    const receivers = this.#bySchedule.get(schedule) ?? [];
+    return receivers.some(({ config }) => config.member?.name === member);
+  }
+
   /** The overrides that apply to a schedule, including the ended and deleted ones. */
   overridesOf(name: string): readonly Override[] {
     const { revision } = this.#overrides;
