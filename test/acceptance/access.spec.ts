@@ -421,7 +421,7 @@ describe('silences', () => {
     const { status, text } = await dba('POST', '/api/v2/silences', silenceBody([DISK]));
     expect([status, JSON.parse(text)]).toEqual([
       403,
-      'silence is outside your scope: add team="db"',
+      'silence is outside your scope: add team="db"; for other alerts, even those reassigned to you, ask their team or an admin',
     ]);
   });
 

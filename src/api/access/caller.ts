@@ -190,9 +190,10 @@ export class Caller {
   }
 }
 
-/** Adding a matcher that contradicts the silence's own would make it mute nothing. */
+/** With a matcher that contradicts its own, or the labels of a reassigned alert, the silence would mute nothing. */
 function silenceAdvice(scope: Permissions, matchers: readonly Matcher[]): string {
   const owner = scope.conflictsOf(matchers).join(', ');
-  if (owner === '') return `add ${scope.describeMissing(matchers)}`;
+  if (owner === '')
+    return `add ${scope.describeMissing(matchers)}; for other alerts, even those reassigned to you, ask their team or an admin`;
   return `ask a responder for ${owner} or an admin to create it; you can silence only alerts with ${scope.describeMissing()}, even after a reassignment`;
 }
