@@ -8,7 +8,13 @@ import {
   versionOf,
 } from '../alert.ts';
 import { firingOf, nextFiring, NO_FIRING, updatedFiring } from './firing.ts';
-import { predates, type Report, senderTimesOf, withLaterStart } from './sender-times.ts';
+import {
+  firingTimesOf,
+  predates,
+  type Report,
+  senderTimesOf,
+  withLaterStart,
+} from './sender-times.ts';
 
 type Copy = Report & { readonly firing: Firing };
 
@@ -19,7 +25,11 @@ export function mergeFiringCopies(newer: Alert, older: Alert): Alert {
   const isNewerCurrent = firingSinceOf(newer) > firingOf(merged).afterMs;
   const { startsAtMs, startsAtDetail } =
     isNewerCurrent && newer.startsAtMs <= older.startsAtMs ? newer : older;
-  const senderTimes = withLaterStart(senderTimesOf(newer), senderTimesOf(older));
+  // A recovery must not adopt a later start, which would hide that it predates that firing.
+  const senderTimes =
+    newer.recoveredAtMs === undefined
+      ? withLaterStart(senderTimesOf(newer), firingTimesOf(older))
+      : senderTimesOf(newer);
   const isUnchanged =
     startsAtMs === merged.startsAtMs && senderTimes.startsAtMs === senderTimesOf(merged).startsAtMs;
   return isUnchanged ? merged : { ...merged, startsAtMs, startsAtDetail, senderTimes };

@@ -37,6 +37,12 @@ export function senderTimesOf(alert: Alert): SenderTimes {
   return alert.senderTimes ?? impliedTimes(alert);
 }
 
+/** The times that a firing message may inherit from a firing alert: those without a recovery that `keep_firing` delays. */
+export function firingTimesOf(alert: Alert): SenderTimes {
+  const times = senderTimesOf(alert);
+  return alert.recoveredAtMs === undefined ? times : { startsAtMs: times.startsAtMs };
+}
+
 /**
  * Infers the sender's times from the alert's fields. The API fills in a missing start with the end or the current time, and
  * marks a missing end with `timeout`.
@@ -57,7 +63,9 @@ export function predates(message: Report, current: Report): boolean {
   const { startsAtMs, resolvedAtMs = startsAtMs } = message.senderTimes;
   const { startsAtMs: currentStartMs, resentUntilMs = -Infinity } = current.senderTimes;
   if (startsAtMs === undefined || currentStartMs === undefined) return false;
-  if (message.status === 'resolved')
+  // A firing alert has this time only while `keep_firing` delays its resolution.
+  const isRecovered = message.status === 'firing' && message.senderTimes.resolvedAtMs !== undefined;
+  if (message.status === 'resolved' || isRecovered)
     return current.status !== 'expired' && Math.max(startsAtMs, resolvedAtMs ?? 0) < currentStartMs;
   // A sender that fires again with the same start gives a later end.
   const earlierByMs = resentUntilMs - message.endsAtMs;
@@ -83,7 +91,7 @@ function latestTimes(existing: Alert, incoming: Alert): SenderTimes {
   const [known, given] = [senderTimesOf(existing), senderTimesOf(incoming)];
   const wasFiring = !isResolvedAt(existing, incoming.updatedAtMs);
   if (!isResolvedAt(incoming, incoming.updatedAtMs))
-    return wasFiring ? withLaterStart(known, given) : given;
+    return wasFiring ? withLaterStart(firingTimesOf(existing), given) : given;
   if (!wasFiring) return known.startsAtMs === given.startsAtMs ? { ...known, ...given } : given;
   if (!hasEndFromSender(existing, given) || !isResentRegularly(existing)) return given;
   const resentUntilMs = incoming.endsAtMs + lifetimeMs(existing) - TIME_TOLERANCE_MS;

@@ -29,7 +29,10 @@ export function recoveredAlert(
     updatedAtMs: nowMs,
     generatorUrl: incoming.generatorUrl || existing.generatorUrl,
     timeout: true,
-    senderTimes: { startsAtMs: senderTimesOf(existing).startsAtMs },
+    senderTimes: {
+      startsAtMs: senderTimesOf(existing).startsAtMs,
+      resolvedAtMs: incoming.endsAtMs,
+    },
     recoveredAtMs,
   };
 }
