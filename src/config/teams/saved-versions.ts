@@ -1,7 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Logger } from '../../base/logger.ts';
 import type { ReplacedFile } from '../../base/node/replaced-file.ts';
-import type { TeamVersions } from './select-teams.ts';
 
 type StoredFile = Pick<ReplacedFile, 'read' | 'write'>;
 
@@ -25,7 +24,7 @@ export class SavedVersions {
   }
 
   /** Writes in the background, and only a change. */
-  save(versions: TeamVersions): void {
+  save(versions: ReadonlyMap<string, { readonly text: string }>): void {
     const digests = new Set(Array.from(versions, ([team, { text }]) => digestOf(team, text)));
     if (digests.symmetricDifference(this.#read()).size === 0) return;
     this.#digests = digests;
