@@ -126,6 +126,8 @@ async function main(): Promise<number> {
     process.stdout.write(`${rowList(options)}\n`);
     return 0;
   }
+  // Each running server has an exit listener.
+  process.setMaxListeners(0);
   pinSelf(LOAD_CORE);
   const { results, invalid } = await measure(options);
   const json = JSON.stringify({ rounds: options.rounds, invalid, results }, null, 2);
