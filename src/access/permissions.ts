@@ -67,7 +67,7 @@ export class Permissions {
     return this.#scopes.some((scope) => impliesAll(matchers, scope));
   }
 
-  /** Those of `matchers` that rule out the grants. Empty if adding matchers can bring them into a scope. */
+  /** The matchers that contradict the grants. Empty if adding matchers can satisfy a grant. */
   conflictsOf(matchers: readonly Matcher[]): readonly Matcher[] {
     const conflicts = this.#scopes.map((scope) => conflicting(matchers, scope));
     return conflicts.some(({ length }) => length === 0) ? [] : [...new Set(conflicts.flat())];

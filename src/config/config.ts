@@ -36,7 +36,7 @@ export interface Config {
 }
 
 interface MergedTeams {
-  /** Of the main file's sections. */
+  /** The source file of each section of the merged main file. */
   readonly origin: Origin;
   /** The configuration without the teams' files. */
   readonly shared: Config;

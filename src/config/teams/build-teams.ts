@@ -9,7 +9,7 @@ import type { SavedVersions } from './saved-versions.ts';
 import type { TeamsConfig } from './schema.ts';
 import type { TeamFile } from './team-file.ts';
 
-/** What the teams are added to. */
+/** The configuration of the main file and the extensions, into which the team files are merged. */
 export interface SharedConfig {
   readonly loaded: LoadedConfig;
   readonly options: LoadOptions;

@@ -14,7 +14,7 @@ export interface InvalidTeam {
   readonly problems: readonly ConfigProblem[];
 }
 
-/** What a reload needs to know about the teams in effect. */
+/** The active team files, which the next reload falls back to, and the rejected ones. */
 export interface LoadedTeams {
   readonly directory: string;
   /** An invalid team has its previous version here, if there is one. */

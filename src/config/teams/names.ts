@@ -16,7 +16,7 @@ const NOUNS = {
 
 type Noun = (typeof NOUNS)[keyof typeof NOUNS] | 'sign-in name';
 
-/** What the value of each key refers to. For a schedule's members, see `findForeignMembers`. */
+/** The type of name that each key's value refers to. For a schedule's members, see `findForeignMembers`. */
 const REFERENCES: ReadonlyMap<unknown, Noun> = new Map([
   ['receiver', NOUNS.receivers],
   ['otherwise', NOUNS.receivers],
@@ -42,7 +42,7 @@ interface Definition {
   readonly id: string;
   readonly name: string;
   readonly team: TeamFile;
-  /** Of the name. */
+  /** The location of the name in the team's file. */
   readonly path: Path;
 }
 

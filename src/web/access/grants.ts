@@ -52,7 +52,7 @@ export function withGrant(
   return [...matchers, ...(scope ?? []).filter((required) => !mayImply(matchers, required))];
 }
 
-/** Those of `matchers` that rule out the grants, such as another team's label. Empty if adding matchers can satisfy one. */
+/** The matchers that contradict the grants, such as another team's label. Empty if adding matchers can satisfy one. */
 export function conflictsOf(scopes: readonly Matchers[], matchers: Matchers): Matchers {
   const conflicts = scopes.map((scope) =>
     matchers.filter((matcher) => scope.some((required) => contradicts([matcher], required))),
