@@ -101,7 +101,15 @@ withPostgres(() => {
     postgres.url('restored');
     const hasTables = "SELECT to_regclass('tocsin.record') IS NOT NULL";
     await eventually(async () => postgres.sql(hasTables, 'restored') === 't', 'tables', WAIT_MS);
-    await run('pg_restore');
+    // The manual says to repeat it after a deadlock. It locks the tables in another order than a replica does, and
+    // PostgreSQL may abort either of the two.
+    const restore = (): Promise<boolean> =>
+      run('pg_restore').then(
+        () => true,
+        (error: Error) =>
+          error.message.includes('deadlock detected') ? false : Promise.reject(error),
+      );
+    await eventually(restore, 'the restore', WAIT_MS);
     await eventually(async () => countOf('record', 'restored') === '2', 'both silences', WAIT_MS);
     await silence(server, 'later');
     const audited = async (): Promise<string> =>
