@@ -183,13 +183,17 @@ async function takeDemo(browser: TestBrowser): Promise<void> {
   });
 }
 
-async function takeWebUi(browser: TestBrowser): Promise<void> {
+async function takeWebUi(
+  browser: TestBrowser,
+  pagerStatus: number,
+  isSelected: (name: string) => boolean,
+): Promise<void> {
+  if (wanted.length > 0 && !wanted.some((name) => name !== 'demo' && isSelected(name))) return;
   await using cleanup = new AsyncDisposableStack();
-  // One receiver fails, so that the screenshots show the failure banner.
-  const failing = cleanup.adopt(await WebhookSink.start(), (sink) => sink.close());
-  failing.respond = () => 410;
+  const pager = cleanup.adopt(await WebhookSink.start(), (sink) => sink.close());
+  pager.respond = () => pagerStatus;
   const demo = await startDemo(cleanup, {
-    editConfig: (text) => text.replace(/http:\S+\/data-pager/, failing.url()),
+    editConfig: (text) => text.replace(/http:\S+\/data-pager/, pager.url()),
   });
   await startIncident(demo);
   const replica = demo.cluster.firstRunning;
@@ -207,13 +211,16 @@ async function takeWebUi(browser: TestBrowser): Promise<void> {
       { hours: 100, comment: 'Das neue Zertifikat ist bestellt', createdBy: 'linus' },
     ),
   );
-  await failing.waitUntil(
-    (all) => all.filter(({ payload }) => payload.externalURL === replica.url).length >= 3,
+  await pager.waitUntil(
+    (all) =>
+      pagerStatus === 200
+        ? all.length > 0
+        : all.filter(({ payload }) => payload.externalURL === replica.url).length >= 3,
     60_000,
   );
   await demo.phones.waitFor('alice', 'call');
   for (const picture of pictures(silence))
-    if (wanted.length === 0 || wanted.includes(picture.name))
+    if (isSelected(picture.name) && (wanted.length === 0 || wanted.includes(picture.name)))
       await take(browser, replica.url, picture);
 }
 
@@ -221,7 +228,9 @@ mkdirSync(directory, { recursive: true });
 const browser = new TestBrowser();
 try {
   if (wanted.length === 0 || wanted.includes('demo')) await takeDemo(browser);
-  if (wanted.length === 0 || wanted.some((name) => name !== 'demo')) await takeWebUi(browser);
+  // The README shows a healthy server. In the other views, a receiver fails, so that they include its errors.
+  await takeWebUi(browser, 200, (name) => name === 'alerts');
+  await takeWebUi(browser, 410, (name) => name !== 'alerts');
 } finally {
   await browser.close();
 }
