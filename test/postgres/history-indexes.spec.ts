@@ -17,7 +17,7 @@ import { withPostgres } from '../support/with-postgres.ts';
 jest.setTimeout(60_000);
 
 const LIMITS = { retentionMs: DAY_MS, maxBytes: 2 ** 30, maxFlushes: 1000 };
-/** The privileges that docs/operations/postgresql.md lists for a user who does not own the schema. */
+/** The privileges that docs/reference/postgresql-parameters.md lists for a user who does not own the schema. */
 const GRANTS = `GRANT USAGE ON SCHEMA tocsin TO app; GRANT UPDATE ON SEQUENCE tocsin.history_id TO app;
 GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA tocsin TO app`;
 const VALID_INDEXES = `SELECT count(*) FROM pg_index WHERE indisvalid
