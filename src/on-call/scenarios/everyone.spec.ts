@@ -12,6 +12,7 @@ import { ActiveRoster } from '../../generation/active-roster.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { ChangePlanner } from '../schedules/change-planner.ts';
 import { Overrides, type OverrideSnapshot } from '../schedules/overrides.ts';
+import { planAbsence } from '../schedules/plan-absence.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hooks.test/' }]";
 const MAIN = `
@@ -66,7 +67,7 @@ describe('a step to everyone', () => {
     const period = { startsAtMs: undefined, endsAtMs: engine.clock.now() + HOUR_MS };
     const roster = engine.app.get(ActiveRoster).current;
     const planOf = (snapshot: OverrideSnapshot) =>
-      finish(new ChangePlanner(roster, snapshot).absence({ ...draft, ...period }));
+      finish(planAbsence(new ChangePlanner(roster, snapshot), { ...draft, ...period }));
     await engine.settle(engine.app.get(Overrides).apply(planOf));
     expect(await pages(engine)).toEqual([EMAIL, ...calls('02:05:30', 'alice', 'bob')]);
   });

@@ -19,6 +19,7 @@ import { type ShiftCheck, ShiftNotices } from '../messages/notices/shift-notices
 import { ChangePlanner } from '../schedules/change-planner.ts';
 import { deleteEdit } from '../schedules/override-edits.ts';
 import { Overrides } from '../schedules/overrides.ts';
+import { planSwap } from '../schedules/plan-swap.ts';
 import type { Application } from '../../app/lifecycle.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
 import { TestCluster } from '../../app/testing/test-cluster.ts';
@@ -84,7 +85,7 @@ async function swap(engine: Engine): Promise<void> {
   await engine.settle(
     engine.app
       .get(Overrides)
-      .apply((snapshot) => finish(new ChangePlanner(roster, snapshot).swap(schedule, draft))),
+      .apply((snapshot) => finish(planSwap(new ChangePlanner(roster, snapshot), schedule, draft))),
   );
 }
 

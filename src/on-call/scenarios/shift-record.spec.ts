@@ -19,6 +19,7 @@ import { ActiveRoster } from '../../generation/active-roster.ts';
 import { ShiftRecorder } from '../messages/shift-recorder.ts';
 import { ChangePlanner } from '../schedules/change-planner.ts';
 import { Overrides } from '../schedules/overrides.ts';
+import { planAbsence } from '../schedules/plan-absence.ts';
 import { ShiftLog } from '../schedules/record/shift-log.ts';
 import { MAX_PAUSE_MS } from '../schedules/record/uptime.ts';
 
@@ -78,7 +79,9 @@ function absence(engine: Engine, person: string, forMs: number): Promise<unknown
   const period = { startsAtMs: undefined, endsAtMs: engine.clock.now() + forMs };
   const draft = { id: 'away', person, coveredBy: [], createdBy: '', comment: '', ...period };
   return engine.settle(
-    engine.app.get(Overrides).apply((all) => finish(new ChangePlanner(roster, all).absence(draft))),
+    engine.app
+      .get(Overrides)
+      .apply((all) => finish(planAbsence(new ChangePlanner(roster, all), draft))),
   );
 }
 

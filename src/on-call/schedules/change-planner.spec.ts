@@ -2,6 +2,10 @@ import { describe, expect, it } from '@jest/globals';
 import { DAY_MS } from '../../base/duration.ts';
 import { finish, type Steps } from '../../base/time-slices.ts';
 import { type ChangePlan, ChangePlanner } from './change-planner.ts';
+import { planAbsence } from './plan-absence.ts';
+import { planCancellation } from './plan-deletion.ts';
+import { planOverride } from './plan-override.ts';
+import { planSwap } from './plan-swap.ts';
 import { overridesLab, rosterOf, START_MS } from './testing/overrides-lab.ts';
 
 const AUTHOR = { createdBy: '', comment: '' };
@@ -22,10 +26,12 @@ function setUp() {
     overrides,
     roster,
     cover: (id: string, member: string, replaces: string | undefined, from: number, to: number) =>
-      apply((each) => each.override(ops, { id, member, replaces, ...days(from, to), ...AUTHOR })),
+      apply((each) =>
+        planOverride(each, ops, { id, member, replaces, ...days(from, to), ...AUTHOR }),
+      ),
     swap: (id: string, first: string, second: string, firstDays = days(0, 7)) =>
       apply((each) =>
-        each.swap(ops, {
+        planSwap(each, ops, {
           id,
           first: { member: first, ...firstDays },
           second: { member: second, ...days(7, 14) },
@@ -34,9 +40,9 @@ function setUp() {
       ),
     absence: (person: string, coveredBy: string[], from: number, to: number) =>
       apply((each) =>
-        each.absence({ id: 'away', person, coveredBy, ...days(from, to), ...AUTHOR }),
+        planAbsence(each, { id: 'away', person, coveredBy, ...days(from, to), ...AUTHOR }),
       ),
-    cancel: (id: string) => apply((each) => each.cancellation('ops', id)),
+    cancel: (id: string) => apply((each) => planCancellation(each, 'ops', id)),
     /** The member and the backup. */
     on: (day: number, name = 'ops'): string => {
       const [segment] = roster.segments(roster.schedules.get(name) ?? ops, days(day, day + 1));
@@ -180,7 +186,7 @@ describe('an absence', () => {
       rosterOf(overrides, { db: 'bob erin' }),
       overrides.snapshot(),
     );
-    expect(finish(planner.cancellation('ops', 'away')).edits).toMatchObject([
+    expect(finish(planCancellation(planner, 'ops', 'away')).edits).toMatchObject([
       { after: { schedule: 'ops' } },
     ]);
   });
@@ -200,7 +206,7 @@ describe('an absence', () => {
         .at(-1);
     expect(onCall()).toBe('erin');
     await overrides.apply((snapshot) =>
-      finish(new ChangePlanner(roster, snapshot).cancellation(canceledIn, 'away')),
+      finish(planCancellation(new ChangePlanner(roster, snapshot), canceledIn, 'away')),
     );
     expect(onCall()).toBe(afterwards);
   });

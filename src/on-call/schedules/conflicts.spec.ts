@@ -6,6 +6,10 @@ import { Zones } from '../../base/zones/zones.ts';
 import { loadConfig } from '../../config/load.ts';
 import { scheduleConflictWarnings } from '../../config/warnings/schedule-conflicts.ts';
 import { type ChangePlan, ChangePlanner } from './change-planner.ts';
+import { planAbsence } from './plan-absence.ts';
+import { planCancellation } from './plan-deletion.ts';
+import { planOverride } from './plan-override.ts';
+import { planSwap } from './plan-swap.ts';
 import { Roster } from './roster.ts';
 import { overridesLab, START_MS } from './testing/overrides-lab.ts';
 
@@ -53,22 +57,22 @@ function setUp(steps: readonly object[], secondary = 'bob carol alice') {
     warnings: () => scheduleConflictWarnings(loaded, zones, START_MS).map(({ message }) => message),
     absence: (person: string, from: number, to: number, coveredBy: string[] = []) =>
       apply((each) =>
-        each.absence({ id: person, person, coveredBy, ...days(from, to), ...author }),
+        planAbsence(each, { id: person, person, coveredBy, ...days(from, to), ...author }),
       ),
     override: (schedule: string, member: string, from: number, to: number) =>
       apply((each) =>
-        each.override(named(schedule), { id: 'cover', member, ...days(from, to), ...author }),
+        planOverride(each, named(schedule), { id: 'cover', member, ...days(from, to), ...author }),
       ),
     swap: () =>
       apply((each) =>
-        each.swap(named('primary'), {
+        planSwap(each, named('primary'), {
           id: 'swap',
           first: { member: 'alice', ...days(0, 7) },
           second: { member: 'carol', ...days(14, 21) },
           ...author,
         }),
       ),
-    cancelCover: () => apply((each) => each.cancellation('secondary', 'cover')),
+    cancelCover: () => apply((each) => planCancellation(each, 'secondary', 'cover')),
   };
 }
 

@@ -17,6 +17,14 @@ import { type ChangePlan, ChangePlanner } from '../../../on-call/schedules/chang
 import type { OverrideDraft, OverrideEdit } from '../../../on-call/schedules/override-edits.ts';
 import type { Override } from '../../../on-call/schedules/override-kind.ts';
 import { Overrides, type OverrideSnapshot } from '../../../on-call/schedules/overrides.ts';
+import { planAbsence } from '../../../on-call/schedules/plan-absence.ts';
+import {
+  planCancellation,
+  planDeletion,
+  wasDeleted,
+} from '../../../on-call/schedules/plan-deletion.ts';
+import { planOverride } from '../../../on-call/schedules/plan-override.ts';
+import { planSwap } from '../../../on-call/schedules/plan-swap.ts';
 import { swapIds } from '../../../on-call/schedules/swaps.ts';
 import type { Caller } from '../../access/caller.ts';
 import { Audit } from '../../audit/audit.ts';
@@ -56,7 +64,7 @@ export class ScheduleChangesService {
       ...authorFields(request, options),
       ...(typeof request.replaces === 'string' && { replaces: request.replaces }),
     };
-    const plan = await this.#run((each) => each.override(schedule, draft), options, request);
+    const plan = await this.#run((each) => planOverride(each, schedule, draft), options, request);
     const [view] = this.#savedViews(plan);
     if (view === undefined) throw new Error('plan of an override has no edit');
     return { ...view, ...effectView(plan) };
@@ -76,7 +84,7 @@ export class ScheduleChangesService {
       second: { member: request.second.member, ...parsePeriod(request.second, 'second.') },
       ...authorFields(request, options),
     };
-    const plan = await this.#run((each) => each.swap(schedule, draft), options, request);
+    const plan = await this.#run((each) => planSwap(each, schedule, draft), options, request);
     return { overrides: this.#savedViews(plan), ...effectView(plan) };
   }
 
@@ -92,20 +100,20 @@ export class ScheduleChangesService {
       ...parsePeriod(request),
       ...authorFields(request, options),
     };
-    const plan = await this.#run((each) => each.absence(draft), options, request);
+    const plan = await this.#run((each) => planAbsence(each, draft), options, request);
     return { overrides: this.#savedViews(plan), ...effectView(plan) };
   }
 
   async cancel(name: string, id: string, options: ChangeOptions): Promise<OverridePreview> {
-    return effectView(await this.#remove('cancellation', name, id, options));
+    return effectView(await this.#remove(planCancellation, name, id, options));
   }
 
   async delete(name: string, id: string, caller: Caller): Promise<void> {
-    await this.#remove('deletion', name, id, { caller });
+    await this.#remove(planDeletion, name, id, { caller });
   }
 
   async #remove(
-    type: 'cancellation' | 'deletion',
+    planOf: typeof planDeletion,
     name: string,
     id: string,
     options: ChangeOptions,
@@ -113,9 +121,9 @@ export class ScheduleChangesService {
     // The overrides of a renamed schedule can still be deleted.
     if (this.overrides.of(name).length === 0) scheduleNamed(this.roster.current, name);
     this.#authorize(name, options);
-    const plan = await this.#run((each) => each[type](name, id), options, {});
+    const plan = await this.#run((each) => planOf(each, name, id), options, {});
     const planner = new ChangePlanner(this.roster.current, this.overrides.snapshot());
-    if (plan.edits.length > 0 || planner.wasDeleted(name, id)) return plan;
+    if (plan.edits.length > 0 || wasDeleted(planner, name, id)) return plan;
     throw ApiError.withCode(
       404,
       `schedule ${JSON.stringify(name)} has no current or future override ${JSON.stringify(id)}`,
