@@ -156,6 +156,41 @@ describe('an override', () => {
     expect(on(2)).toBe('dave bob');
   });
 
+  it.each([
+    ['deleted', (lab: ReturnType<typeof setUp>) => lab.cancel('week'), []],
+    [
+      'shortened',
+      (lab: ReturnType<typeof setUp>) => lab.cover('week', 'bob', 'alice', 0, 1),
+      ['week'],
+    ],
+  ])('that takes back a night is deleted when the cover is %s', async (_, change, remaining) => {
+    const lab = setUp();
+    await lab.cover('week', 'bob', 'alice', 0, 7);
+    await lab.cover('night', 'alice', 'bob', 2, 3);
+    await change(lab);
+    expect(lab.on(2)).toBe('alice bob');
+    expect(lab.overrides.pending().map(({ id }) => id)).toEqual(remaining);
+  });
+
+  it.each([
+    [
+      'the cover is only extended',
+      3,
+      (lab: ReturnType<typeof setUp>) => lab.cover('week', 'bob', 'alice', 0, 8),
+    ],
+    [
+      "it also covers the replacement's own shift",
+      9,
+      (lab: ReturnType<typeof setUp>) => lab.cancel('week'),
+    ],
+  ])('that takes back a night remains if %s', async (_, to, change) => {
+    const lab = setUp();
+    await lab.cover('week', 'bob', 'alice', 0, 7);
+    await lab.cover('night', 'alice', 'bob', 2, to);
+    await change(lab);
+    expect(lab.overrides.pending().map(({ id }) => id)).toContain('night');
+  });
+
   it('does not take back an absence', async () => {
     const { cover, absence } = setUp();
     await absence('alice', ['dave'], 0, 7);

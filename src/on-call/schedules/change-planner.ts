@@ -2,10 +2,10 @@ import type { Steps } from '../../base/time-slices.ts';
 import { type Absences, absencesOf, inheritedAbsences } from './absences.ts';
 import { type Conflicts, findConflicts, involves } from './conflicts.ts';
 import { type DutyChanges, dutyChanges } from './duty-changes.ts';
-import { type OverrideDraft, type OverrideEdit, withEdits } from './override-edits.ts';
-import { isPending, type Override } from './override-kind.ts';
+import { deleteEdit, type OverrideDraft, type OverrideEdit, withEdits } from './override-edits.ts';
+import { isNewer, isPending, type Override, pendingOf, reverses } from './override-kind.ts';
 import type { OverrideSnapshot } from './overrides.ts';
-import type { Roster } from './roster.ts';
+import { replacesShift, type Roster } from './roster.ts';
 import { overlaps, type Period } from './rotation.ts';
 import { swapIds, yieldsTo } from './swaps.ts';
 
@@ -37,7 +37,8 @@ export class ChangePlanner {
     this.#absences = absencesOf([...snapshot.bySchedule.values()].flat(), roster.schedules);
   }
 
-  *plan(edits: readonly OverrideEdit[]): Steps<ChangePlan> {
+  *plan(requested: readonly OverrideEdit[]): Steps<ChangePlan> {
+    const edits = [...requested, ...requested.flatMap((each) => this.#takeBackDeletions(each))];
     const effects = new Map<string, DutyChanges>();
     const absences = new Set<Override>();
     const bySchedule = Map.groupBy(edits, ({ after }) => after.schedule);
@@ -111,6 +112,28 @@ export class ChangePlanner {
     endsAtMs,
   }: Pick<OverrideDraft, 'startsAtMs' | 'endsAtMs'>): Period {
     return { startsAtMs: Math.max(startsAtMs, this.snapshot.nowMs), endsAtMs };
+  }
+
+  /**
+   * An override that took back part of a cover ends with that cover, unless it still replaces a shift. It would otherwise
+   * remove the former replacement from backup duty.
+   */
+  #takeBackDeletions(edit: OverrideEdit): readonly OverrideEdit[] {
+    const { before: cover } = edit;
+    const schedule = cover && this.roster.schedules.get(cover.schedule);
+    if (cover === undefined || schedule === undefined) return [];
+    const { nowMs } = this.snapshot;
+    const proposed = withEdits(this.stored(cover.schedule), [edit]);
+    const pending = pendingOf(proposed, nowMs);
+    const takesBack = (later: Override, older: Override): boolean =>
+      later.takesBack === true &&
+      reverses(later, older) &&
+      isNewer(later, older) &&
+      overlaps(later, older);
+    return pending
+      .filter((each) => takesBack(each, cover) && !pending.some((other) => takesBack(each, other)))
+      .filter((each) => !replacesShift(schedule, { ...each, ...this.period(each) }, proposed))
+      .map((each) => deleteEdit(each, nowMs));
   }
 
   /** An edit also affects the period that the override no longer covers. */
