@@ -9,6 +9,9 @@ import { PastAlerts, pastAlertView } from '../history/past-alerts.ts';
 import { unavailablePeersField } from '../history/unavailable-peers.ts';
 import { TimelineService } from './timeline.service.ts';
 
+/** Per request with a `person`. Each firing costs a timeline query. */
+const MAX_SEARCHED = 500;
+
 type Outcome = Pick<FiringSummary, 'recipients' | 'acknowledgements' | 'incomplete'>;
 
 /** Lists firings with a summary of each timeline, so that a row cannot contradict the alert's page. */
@@ -20,8 +23,30 @@ export class FiringsService {
     private readonly groups: ActiveGroups,
   ) {}
 
-  /** `person` selects the firings that have them as a recipient, which shortens the page. @throws CodedError `unavailable` */
+  /**
+   * `person` selects the firings that have them as a recipient. Only a timeline shows that, so the search stops at the first
+   * page with a match. @throws CodedError `unavailable`
+   */
   async list(query: FiringQuery, person?: string): Promise<FiringsResponse> {
+    if (person === undefined) return this.#page(query);
+    const peers = new Set<string>();
+    for (let { before } = query, searched = query.limit; ; searched += query.limit) {
+      const { firings: all, next, unavailablePeers = [] } = await this.#page({ ...query, before });
+      for (const peer of unavailablePeers) peers.add(peer);
+      const firings = all.filter(({ recipients }) =>
+        recipients.some((each) => each.person === person),
+      );
+      if (firings.length > 0 || next === undefined || searched >= MAX_SEARCHED)
+        return {
+          firings,
+          ...(next !== undefined && { next }),
+          ...unavailablePeersField([...peers]),
+        };
+      before = next;
+    }
+  }
+
+  async #page(query: FiringQuery): Promise<FiringsResponse> {
     const { rows, next, unavailablePeers } = await this.past.find(query);
     const peers = new Set(unavailablePeers);
     const firings = new Map<string, FiringSummary>();
@@ -42,10 +67,7 @@ export class FiringsService {
       });
     }
     return {
-      firings: [...firings.values()].filter(
-        ({ recipients }) =>
-          person === undefined || recipients.some((each) => each.person === person),
-      ),
+      firings: [...firings.values()],
       ...(next !== undefined && { next }),
       ...unavailablePeersField([...peers]),
     };

@@ -81,6 +81,16 @@ async function firingsIn(app: Application): Promise<readonly Record<string, unkn
 const unanswered = (engine: Engine): Promise<string | undefined> =>
   engine.settle(unansweredIn(engine.app));
 
+it("the first page of a person's firings skips 130 newer firings of others", async () => {
+  const engine = await runUntil('02:01');
+  for (let i = 0; i < 130; i++) engine.fire('Noise', { instance: String(i) });
+  await engine.until('02:02');
+  const { firings } = await engine.settle(
+    engine.app.get(FiringsService).list({ ...ANY_FIRING, limit: 25 }, 'alice'),
+  );
+  expect(firings.map(({ labels }) => labels['alertname'])).toEqual(['DiskFull']);
+});
+
 describe('an unanswered page', () => {
   it('names everyone who was paged, and starts over when an acknowledgement expires', async () => {
     const engine = await runUntil('02:12');
