@@ -88,7 +88,7 @@ describe('passwords only, behind a plain HTTP proxy that strips a prefix and rep
     await accountOf(page, '王芳').waitFor();
     const cookie = (await page.context().cookies()).map((each) => `${each.name}=${each.value}`);
     await clientOf(server.url, { cookie: cookie.join('; ') })('POST', '/-/logout');
-    await page.getByText('登录已过期。').waitFor();
+    await page.getByText('你已退出登录。').waitFor();
     await signIn(page, 'emergency');
     await accountOf(page, 'emergency').waitFor();
   });
@@ -109,6 +109,17 @@ describe('passwords only, behind a plain HTTP proxy that strips a prefix and rep
     await signIn(page, '王芳');
     await accountOf(page, '王芳').waitFor();
     expect(page.url()).toBe(url);
+  });
+
+  it('ignores a space after the user name, and tells another tab of a sign-out', async () => {
+    await open(url);
+    await signIn(page, '王芳 ');
+    await accountOf(page, '王芳').waitFor();
+    const other = (await browser.open(url)).page;
+    await accountOf(other, '王芳').waitFor();
+    await signOut(page, '王芳');
+    await other.bringToFront();
+    await other.getByText('You have been signed out.').waitFor();
   });
 
   it('offers the form to an anonymous viewer', async () => {

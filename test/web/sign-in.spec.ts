@@ -204,7 +204,7 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
     await page
       .context()
       .addCookies(cookies.map((each) => ({ ...each, value: `AAAA${each.value.slice(4)}` })));
-    await page.getByText('Your session has expired.').waitFor();
+    await page.getByText('You have been signed out.').waitFor();
     expect(await statusIn(page)).toBe(401);
   });
 

@@ -43,11 +43,12 @@ export class SessionController {
   @HttpCode(204)
   @Endpoint({ ...SESSION_ENDPOINT, summary: 'Start a session with a `user` and a `password`' })
   async signIn(
-    @Body({ schema: signInRequestSchema }) login: SignInRequest,
+    @Body({ schema: signInRequestSchema }) body: SignInRequest,
     @Req() { raw: request, routeOptions }: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<void> {
     const { socket, headers } = request;
+    const login = { ...body, user: this.passwords.userNameOf(body.user) };
     const result =
       this.passwords.cached(login) ?? (await this.passwords.check(login, socket.remoteAddress));
     if (result.kind === 'valid') {

@@ -22,6 +22,11 @@ export class Passwords {
     this.#check = new PasswordCheck({ verifier, clock, secret: randomBytes(32) });
   }
 
+  /** Phone keyboards append a space to a completed word. A configured name may have one too. */
+  userNameOf(typed: string): string {
+    return this.users.hashes().has(typed) ? typed : typed.trim();
+  }
+
   /** Undefined unless the result is known without running bcrypt. */
   cached(login: Login): CheckResult | undefined {
     return this.#check.cached(this.#credentials(login));

@@ -10,7 +10,7 @@ import { ToastContainer } from '../shell/toasts.tsx';
 import { SignInMethods, SignOutButton } from './account.tsx';
 import { IS_PASSWORD_REQUESTED } from './password-form.tsx';
 
-/** Replaces the application when its session expires or its grants are removed, so that stale alerts are not shown. */
+/** Replaces the application when its session ends or its grants are removed, so that stale alerts are not shown. */
 export function RequireAccess({ children }: { readonly children: ReactNode }): ReactNode {
   const { status } = useConnection();
   const { access } = pageDefaults;
@@ -18,17 +18,17 @@ export function RequireAccess({ children }: { readonly children: ReactNode }): R
     return <SignInPage />;
   if (status !== 401 && status !== 403) return children;
   const hasSession = access?.user?.canSignOut === true;
-  return hasSession ? <SignInPage isExpired={status === 401} /> : <SignInAgainPage />;
+  return hasSession ? <SignInPage hasEnded={status === 401} /> : <SignInAgainPage />;
 }
 
 /** Never redirects to the identity provider, so that the password stays reachable while that is down. */
-export function SignInPage({ isExpired = false }: { readonly isExpired?: boolean }): ReactElement {
+export function SignInPage({ hasEnded = false }: { readonly hasEnded?: boolean }): ReactElement {
   const t = useT();
-  const user = isExpired ? undefined : pageDefaults.access?.user;
+  const user = hasEnded ? undefined : pageDefaults.access?.user;
   useEffect(signInWithUrlPassword, []);
   return (
     <SignInCard title={t(user === undefined ? 'access.signIn' : 'access.denied')}>
-      {isExpired && <p role="alert">{t('access.expired')}</p>}
+      {hasEnded && <p role="alert">{t('access.signedOut')}</p>}
       {user !== undefined && (
         <p>
           {t('access.deniedText', {

@@ -12,7 +12,7 @@ export const access = {
   'access.signInAgain': 'Sign in again',
   'access.signOut': 'Sign out',
   'access.noMethod': 'Open Tocsin through your authenticating proxy.',
-  'access.expired': 'Your session has expired.',
+  'access.signedOut': 'You have been signed out.',
   'access.expiredOrDenied': 'Your session has expired, or your access has changed.',
   'access.denied': 'No access',
   'access.deniedText':

@@ -12,7 +12,7 @@ export const access = {
   'access.signInAgain': '重新登录',
   'access.signOut': '退出登录',
   'access.noMethod': '请通过认证代理访问 Tocsin。',
-  'access.expired': '登录已过期。',
+  'access.signedOut': '你已退出登录。',
   'access.expiredOrDenied': '登录已过期，或你的访问权限已变更。',
   'access.denied': '没有访问权限',
   'access.deniedText':
