@@ -1,6 +1,7 @@
 // Schemas of query parameters. Each is a pipe from the raw values of a parameter to its documented type.
 import * as z from 'zod/mini';
 import { parseTimestamp } from '../../../base/time/timestamp.ts';
+import { zoneProblem } from '../../../base/zones/zones.ts';
 import { described } from '../../../contract/schema.ts';
 
 const MAX_VALUES = 200;
@@ -92,6 +93,19 @@ export function timestampParam(description: string): QueryParam<z.ZodMiniType<nu
     ),
     description,
   );
+}
+
+/** Defaults to UTC. */
+export function timeZoneParam(description: string): QueryParam<z.ZodMiniType<string>> {
+  const name = z.string().check(
+    z.maxLength(1024),
+    z.refine(
+      // `Local` would differ between replicas.
+      (zone) => zone !== 'Local' && zoneProblem(zone) === undefined,
+      'expected an IANA time zone, such as Europe/Berlin',
+    ),
+  );
+  return singleParam(z._default(name, 'UTC'), description);
 }
 
 function lastValue(values: readonly string[]): string | undefined {

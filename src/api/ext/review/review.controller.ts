@@ -2,7 +2,6 @@ import { Get, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS } from '../../../base/duration.ts';
-import { zoneProblem } from '../../../base/zones/zones.ts';
 import { ReviewService } from '../../../explain/review/review.service.ts';
 import type { Span } from '../../../history/history-store.ts';
 import { MAX_ROWS } from '../../../history/review/tally-builder.ts';
@@ -18,7 +17,13 @@ import { type ReviewResponse, reviewResponseSchema } from '../../../contract/rev
 import { Endpoint } from '../../http/endpoint.ts';
 import { invalid, parseFilter } from '../common/errors.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { countParam, listParam, singleParam, timestampParam } from '../common/query-params.ts';
+import {
+  countParam,
+  listParam,
+  singleParam,
+  timestampParam,
+  timeZoneParam,
+} from '../common/query-params.ts';
 import { HISTORY_UNAVAILABLE } from '../history/history-errors.ts';
 import { recipientQuery } from '../../../explain/history/recipient-query.ts';
 
@@ -29,13 +34,6 @@ const MAX_FIRINGS = 50;
 const MAX_NAME_LENGTH = 1024;
 
 const name = z.string().check(z.maxLength(MAX_NAME_LENGTH));
-const timeZone = name.check(
-  z.refine(
-    // `Local` would differ between replicas.
-    (zone) => zone !== 'Local' && zoneProblem(zone) === undefined,
-    'expected an IANA time zone, such as Europe/Berlin',
-  ),
-);
 
 const reviewQuery = z.object({
   from: timestampParam(
@@ -54,7 +52,7 @@ const reviewQuery = z.object({
   countBy: listParam(
     `A label whose values form the rows; at most ${MAX_LABELS}. Defaults to \`alertname\`.`,
   ),
-  timeZone: singleParam(z._default(timeZone, 'UTC'), 'The time zone of days and working hours.'),
+  timeZone: timeZoneParam('The time zone of days and working hours.'),
   workingHours: singleParam(
     z._default(name, DEFAULT_WORKING_HOURS),
     'A range of weekdays and a range of times, which may cross midnight.',
