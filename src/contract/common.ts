@@ -50,6 +50,7 @@ const errorReasonSchema = model(
       'notMember',
       'onCall',
       'pastEnd',
+      'period',
       'recipientsChanged',
       'samePerson',
       'silenceComment',

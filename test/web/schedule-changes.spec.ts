@@ -84,25 +84,41 @@ it('offers an absence only for people whose schedules are all in scope', async (
   await page.close();
 });
 
-it('lists past shifts, and marks the time without a record as computed or unknown', async () => {
+it('lists past shifts, and marks the time before the installation as unknown', async () => {
   const { page } = await browser.open(world.at('#/on-call?view=past'));
   const names = page
     .getByRole('region', { name: 'db', exact: true })
     .locator('.shift-details > strong');
   await names.filter({ hasText: 'Unknown' }).waitFor();
-  expect((await names.allInnerTexts()).map((text) => text.trim()).slice(0, 4)).toEqual([
+  expect((await names.allInnerTexts()).map((text) => text.trim())).toEqual([
     'alice',
     'carol replaces alice',
     'alice',
-    'carol',
+    'Unknown: no record of this time is stored',
   ]);
-  await page.getByText('Partly computed').first().waitFor();
+  await page.close();
+});
 
-  await page.getByRole('link', { name: 'Report' }).click();
-  await page.getByText('Earlier time is not counted').waitFor();
-  await page.getByRole('row', { name: /^alice db/ }).waitFor();
+it('reports totals and unknown hours, and keeps last month in the URL and the CSV', async () => {
+  const { page } = await browser.open(world.at('#/on-call?view=report'));
+  await page.getByText('Not counted, because there is no record').waitFor();
+  await page.getByRole('columnheader', { name: 'Unknown' }).waitFor();
+  await page.getByRole('row', { name: /^alice Total/ }).waitFor();
+
+  await page.getByRole('button', { name: 'Last month' }).click();
+  await page.waitForURL(/month=\d{4}-\d\d&timeZone=Europe/);
+  const month = /month=([\d-]+)/.exec(page.url())?.[1] ?? '';
+  await page.reload();
+  await page
+    .getByRole('heading', { name: new RegExp(` 1 \\w+ ${month.slice(0, 4)}, 00:00 –`) })
+    .waitFor();
   const csvUrl = await page.getByRole('link', { name: 'Download CSV' }).getAttribute('href');
-  expect(await (await page.request.get(csvUrl ?? '')).text()).toMatch(/,pages\r\n"alice","db",\d/);
+  const csv = await (await page.request.get(csvUrl ?? '')).text();
+  expect(csv).toMatch(new RegExp(`"${month}-01 00:00:00","[\\d-]+-01 00:00:00","Europe/Berlin"`));
+
+  await page.getByLabel('From: Date').fill('2999-01-01');
+  await page.getByText('The period must start in the past').waitFor();
+  await page.waitForURL(/from=299/);
   await page.close();
 });
 

@@ -95,6 +95,9 @@ export class ShiftRecorder {
     const period = { startsAtMs: this.#unrecordedSinceMs(nowMs), endsAtMs: nowMs };
     const [isFirst, isChanged] = [this.#untilMs === undefined, this.#isChanged];
     const isDowntime = nowMs - period.startsAtMs > MAX_PAUSE_MS;
+    // Downtime is computed only as far back as overrides are stored.
+    const knownSinceMs = isDowntime ? Math.ceil(this.overrides.knownSinceMs) : -Infinity;
+    const known = { ...period, startsAtMs: Math.max(period.startsAtMs, knownSinceMs) };
     // Compares each view with the record, to repair what a replica with another view has left there.
     const isCheckpoint = isFirst || this.#isCheckpointDue(nowMs);
     this.#seenRosters.add(roster);
@@ -104,7 +107,6 @@ export class ShiftRecorder {
     for (const name of new Set([...roster.schedules.keys(), ...this.#views.keys(), ...recorded])) {
       const view = this.#views.get(name);
       if (!isChanged && !isCheckpoint && nowMs < (view?.untilMs ?? 0)) continue;
-      const known = isDowntime ? this.#knownPart(period) : period;
       const { initial, changes, current } = observe(roster, name, known);
       const observed: DutyChange[] = [];
       if (known.startsAtMs > period.startsAtMs) observed.push({ atMs: period.startsAtMs });
@@ -123,17 +125,12 @@ export class ShiftRecorder {
     if (isCheckpoint && this.#views.size > 0) this.uptime.checkpoint(nowMs);
   }
 
-  /** A reloaded configuration says nothing about the time before it. */
+  /** A reloaded configuration says nothing about the time before it, and neither does the first one. */
   #unrecordedSinceMs(nowMs: number): number {
     const untilMs = this.#untilMs ?? -Infinity;
-    return nowMs - untilMs <= MAX_PAUSE_MS
-      ? Math.min(nowMs, this.#isReloaded ? nowMs : untilMs)
-      : Math.min(nowMs, Math.max(this.uptime.lastCheckpointMs(nowMs), this.log.retainedSinceMs));
-  }
-
-  /** The part whose overrides are still stored. */
-  #knownPart({ startsAtMs, endsAtMs }: Period): Period {
-    return { startsAtMs: Math.max(startsAtMs, Math.ceil(this.overrides.knownSinceMs)), endsAtMs };
+    if (nowMs - untilMs <= MAX_PAUSE_MS) return Math.min(nowMs, this.#isReloaded ? nowMs : untilMs);
+    const checkpointMs = this.uptime.lastCheckpointMs(nowMs);
+    return checkpointMs === -Infinity ? nowMs : Math.max(checkpointMs, this.log.retainedSinceMs);
   }
 }
 

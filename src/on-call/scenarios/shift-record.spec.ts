@@ -56,8 +56,10 @@ function reportOf(app: Application, from: string | number, to: string | number):
   return finish(dutyReport(app.get(ShiftLog), query));
 }
 
+/** The columns up to `pages`. */
 function csvOf(report: OnCallReport): readonly string[] {
-  return reportCsv(report).replaceAll('"', '').trimEnd().split('\r\n').slice(1);
+  const lines = reportCsv(report, 'UTC').replaceAll('"', '').trimEnd().split('\r\n').slice(1);
+  return lines.map((line) => line.split(',', 10).join());
 }
 
 /** The shifts of the last hours, as **Past** lists them. */
@@ -211,7 +213,7 @@ describe('past shifts', () => {
     ]);
   });
 
-  it('are computed for downtime and before the first start, and unknown before that', async () => {
+  it('are computed for downtime, and unknown before the first start', async () => {
     let engine = await Engine.start(filesOf(), MONDAY);
     await runUntil(engine, '2026-01-12T07:00:00Z');
     await engine.override('ops', 'carol', 10 * MINUTE_MS);
@@ -220,7 +222,7 @@ describe('past shifts', () => {
     await engine.clock.advance(HOUR_MS);
     expect(await pastOf(engine, 14 * 24)).toEqual([
       '01-06T08:20 unknown',
-      '01-07T06:00 alice part',
+      '01-12T06:00 alice',
       '01-12T07:00 carol',
       '01-12T07:10 alice part',
       '01-12T08:00 bob all',
@@ -322,7 +324,7 @@ describe.each(TRANSPORTS)('the record of three replicas over %s', (transport) =>
     const files = filesOf("{ start: '2026-01-01T01:00', members: [carol] }");
     const late = await cluster.start('d', { files });
     await cluster.advance(3 * MINUTE_MS);
-    expect(summaryOf(late)).toEqual(['carol 5m 0']);
+    expect(summaryOf(late)).toEqual([]);
     cluster.network.isolated.delete('d');
     await cluster.advance(5 * MINUTE_MS);
     const expected = [...EXPECTED, 'carol 0m 0'];

@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseHash } from '../base/hash-route.ts';
 import {
-  ALL_NOTIFICATIONS,
   lastNight,
   notificationsHref,
   readNotificationsView,
@@ -22,13 +21,13 @@ describe('the notifications page URL', () => {
       outcomes: ['failed', 'muted'],
     };
     expect(read(notificationsHref(view))).toEqual(view);
-    expect(notificationsHref(ALL_NOTIFICATIONS)).toBe('#/notifications');
+    expect(notificationsHref(read('#/notifications'))).toBe('#/notifications');
   });
 
   it('ignores invalid parameters', () => {
     expect(
       read('#/notifications?from=soon&to=2026-04-31T00:00:00Z&outcome=lost&filter={&receiver='),
-    ).toEqual(ALL_NOTIFICATIONS);
+    ).toEqual({ matchers: [], texts: [], outcomes: [] });
   });
 });
 

@@ -41,27 +41,10 @@ export const FIRING_ROWS: Partial<NotificationsView> = {
 };
 
 /** Firings are filtered only by time, labels and person, so any other filter lists notifications. */
-export function showsFirings({
-  rows,
-  texts,
-  receiver,
-  group,
-  outcomes,
-}: NotificationsView): boolean {
-  return (
-    rows === 'firings' && texts.length + outcomes.length === 0 && (receiver ?? group) === undefined
-  );
+export function showsFirings(view: NotificationsView): boolean {
+  const hasFilter = view.texts.length + view.outcomes.length > 0 || (view.receiver ?? view.group);
+  return view.rows === 'firings' && !hasFilter;
 }
-
-export const ALL_NOTIFICATIONS: NotificationsView = {
-  fromMs: undefined,
-  toMs: undefined,
-  matchers: [],
-  texts: [],
-  receiver: undefined,
-  group: undefined,
-  outcomes: [],
-};
 
 /** Invalid parameters are ignored. */
 export function readNotificationsView(params: URLSearchParams): NotificationsView {
@@ -112,9 +95,7 @@ export function toIsoString(ms: number | undefined): string | undefined {
 
 const NIGHT = { from: '20:00', to: '08:00' };
 
-/**
- * 20:00 yesterday to 08:00 today in the display time zone. Before 08:00, that is the current night.
- */
+/** In the display time zone. Before 08:00, that is the current night. */
 export function lastNight(nowMs: number, zone: Preferences['zone']): Span {
   const { day } = partsOf(nowMs, zone);
   // Step back from noon, which is safe across daylight saving changes.
@@ -122,6 +103,6 @@ export function lastNight(nowMs: number, zone: Preferences['zone']): Span {
   return { fromMs: fromParts(before, NIGHT.from, zone), toMs: fromParts(day, NIGHT.to, zone) };
 }
 
-export function today(nowMs: number, zone: Preferences['zone']): Span {
-  return { fromMs: fromParts(partsOf(nowMs, zone).day, '00:00', zone), toMs: undefined };
+export function midnight(atMs: number, zone: Preferences['zone']): number {
+  return fromParts(partsOf(atMs, zone).day, '00:00', zone);
 }

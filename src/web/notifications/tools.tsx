@@ -8,14 +8,14 @@ import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import {
   FIRING_ROWS,
   lastNight,
+  midnight,
   NOTIFICATION_OUTCOMES,
   OUTCOMES,
   showsFirings,
-  today,
   type NotificationsView,
-  type Span,
 } from './notifications-url.ts';
 import { SpanInputs } from './span-inputs.tsx';
+import { Toggles } from './toggles.tsx';
 
 interface ToolsProps {
   readonly view: NotificationsView;
@@ -29,7 +29,13 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
     <FilterToolbar>
       <TimePresets view={view} onChange={onChange} />
       <OutcomeToggles view={view} onChange={onChange} />
-      <RowToggles view={view} onChange={onChange} />
+      <Toggles
+        label={t('firings.rows')}
+        of={[
+          [t('firings.byFiring'), showsFirings(view), () => onChange(FIRING_ROWS)],
+          [t('firings.byNotification'), !showsFirings(view), () => onChange({ rows: undefined })],
+        ]}
+      />
       <RecipientSelects view={view} onChange={onChange} />
       {view.group !== undefined && (
         <button
@@ -59,19 +65,14 @@ function OutcomeToggles({ view: { outcomes }, onChange }: ToolsProps): ReactElem
     });
   return (
     <>
-      <div className="states" role="group" aria-label={t('flush.outcome')}>
-        {NOTIFICATION_OUTCOMES.map((outcome) => (
-          <button
-            key={outcome}
-            type="button"
-            className="state-toggle"
-            aria-pressed={outcomes.includes(outcome)}
-            onClick={() => toggle(outcome)}
-          >
-            {t(`notifications.${outcome}`)}
-          </button>
-        ))}
-      </div>
+      <Toggles
+        label={t('flush.outcome')}
+        of={NOTIFICATION_OUTCOMES.map((outcome) => [
+          t(`notifications.${outcome}`),
+          outcomes.includes(outcome),
+          () => toggle(outcome),
+        ])}
+      />
       <button
         type="button"
         className="tool"
@@ -85,58 +86,23 @@ function OutcomeToggles({ view: { outcomes }, onChange }: ToolsProps): ReactElem
   );
 }
 
-function RowToggles({ view, onChange }: ToolsProps): ReactElement {
-  const t = useT();
-  const isByFiring = showsFirings(view);
-  return (
-    <div className="states" role="group" aria-label={t('firings.rows')}>
-      <button
-        type="button"
-        className="state-toggle"
-        aria-pressed={isByFiring}
-        onClick={() => onChange(FIRING_ROWS)}
-      >
-        {t('firings.byFiring')}
-      </button>
-      <button
-        type="button"
-        className="state-toggle"
-        aria-pressed={!isByFiring}
-        onClick={() => onChange({ rows: undefined })}
-      >
-        {t('firings.byNotification')}
-      </button>
-    </div>
-  );
-}
-
 function TimePresets({ view, onChange }: ToolsProps): ReactElement {
   const t = useT();
   const nowMs = useNow();
   const { zone } = usePreferences();
-  const presets = {
-    latest: { fromMs: undefined, toMs: undefined },
-    today: today(nowMs, zone),
-    lastNight: lastNight(nowMs, zone),
-  } as const satisfies Record<string, Span>;
+  const presets = [
+    ['latest', { fromMs: undefined, toMs: undefined }],
+    ['today', { fromMs: midnight(nowMs, zone), toMs: undefined }],
+    ['lastNight', { ...lastNight(nowMs, zone), rows: 'firings' }],
+  ] as const;
   return (
-    <div className="states" role="group" aria-label={t('flush.at')}>
-      {(['latest', 'today', 'lastNight'] as const).map((name) => {
-        const { fromMs, toMs } = presets[name];
-        return (
-          <button
-            key={name}
-            type="button"
-            className="state-toggle"
-            aria-pressed={view.fromMs === fromMs && view.toMs === toMs}
-            onClick={() =>
-              onChange({ fromMs, toMs, ...(name === 'lastNight' && { rows: 'firings' }) })
-            }
-          >
-            {t(`notifications.${name}`)}
-          </button>
-        );
-      })}
-    </div>
+    <Toggles
+      label={t('flush.at')}
+      of={presets.map(([name, preset]) => [
+        t(`notifications.${name}`),
+        view.fromMs === preset.fromMs && view.toMs === preset.toMs,
+        () => onChange(preset),
+      ])}
+    />
   );
 }

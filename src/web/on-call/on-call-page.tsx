@@ -74,7 +74,7 @@ export function OnCallPage({ route }: { readonly route: HashRoute }): ReactEleme
         )}
         {orphanedOverrides && <OrphanedOverrides of={orphanedOverrides} />}
         {view === 'report' ? (
-          <Report />
+          <Report params={route.params} />
         ) : view === 'mine' ? (
           <MyShifts schedules={schedules} />
         ) : (

@@ -80,8 +80,9 @@ export function useOnCallReport(query: Query): UseQueryResult<OnCallReport> {
   });
 }
 
-export function reportCsvUrl(query: Query): string {
-  return absoluteUrl(`${EXT}/on-call-report?${queryString({ ...query, format: 'csv' })}`);
+export function reportCsvUrl(query: Query, { from, to }: OnCallReport): string {
+  const shown = { ...query, month: undefined, from, to, format: 'csv' };
+  return absoluteUrl(`${EXT}/on-call-report?${queryString(shown)}`);
 }
 
 export function useFeeds(schedule: string): UseQueryResult<FeedsResponse> {

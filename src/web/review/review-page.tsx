@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import type { ReviewResponse } from '../../contract/review.ts';
 import { goTo, type HashRoute } from '../base/hash-route.ts';
 import { usePreferences } from '../base/preferences.ts';
+import { zoneName } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { ALL_ALERTS } from '../queries/alerts.ts';
 import { useReview } from '../queries/history.ts';
@@ -50,8 +51,7 @@ export function ReviewPage({ route }: { readonly route: HashRoute }): ReactEleme
 
 function Results({ view, onChange }: ReviewProps): ReactElement {
   const t = useT();
-  const { zone } = usePreferences();
-  const timeZone = zone === 'utc' ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const timeZone = zoneName(usePreferences().zone);
   const query = { ...reviewParams(view), timeZone, limit: MAX_ROWS };
   const { data, error, refetch, isPlaceholderData } = useReview(query);
   if (data === undefined)

@@ -3,9 +3,10 @@ import { DEFAULT_WORKING_HOURS } from '../../contract/review-options.ts';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { DAY_MS } from '../base/time.ts';
-import { fromParts, partsOf } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { midnight } from '../notifications/notifications-url.ts';
 import { SpanInputs } from '../notifications/span-inputs.tsx';
+import { Toggles } from '../notifications/toggles.tsx';
 import { FilterToolbar } from '../ui/filter-toolbar.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import { DEFAULT_COUNT_BY, type ReviewView } from './review-url.ts';
@@ -23,18 +24,8 @@ export function ReviewTools({ view, onChange }: ReviewProps): ReactElement {
       <RecipientSelects view={view} onChange={onChange} />
       <span className="span">
         <SpanInputs span={view} onChange={onChange} />
-        <TextOption
-          label={t('review.countBy')}
-          value={view.countBy}
-          size={10}
-          onCommit={(text) => onChange({ countBy: text || DEFAULT_COUNT_BY })}
-        />
-        <TextOption
-          label={t('review.workingHours')}
-          value={view.workingHours}
-          size={18}
-          onCommit={(text) => onChange({ workingHours: text || DEFAULT_WORKING_HOURS })}
-        />
+        <TextOption name="countBy" view={view} onChange={onChange} />
+        <TextOption name="workingHours" view={view} onChange={onChange} />
       </span>
     </FilterToolbar>
   );
@@ -44,48 +35,39 @@ function PeriodPresets({ view, onChange }: ReviewProps): ReactElement {
   const t = useT();
   const nowMs = useNow();
   const { zone } = usePreferences();
-  const midnight = (daysAgo: number): number =>
-    fromParts(partsOf(nowMs - daysAgo * DAY_MS, zone).day, '00:00', zone);
   const presets = [
-    [t('notifications.today'), midnight(0)],
+    [t('notifications.today'), midnight(nowMs, zone)],
     [t('review.days', { n: 7 }), undefined],
-    [t('review.days', { n: 30 }), midnight(30)],
+    [t('review.days', { n: 30 }), midnight(nowMs - 30 * DAY_MS, zone)],
   ] as const;
   return (
-    <div className="states" role="group" aria-label={t('review.period')}>
-      {presets.map(([label, fromMs]) => (
-        <button
-          key={label}
-          type="button"
-          className="state-toggle"
-          aria-pressed={view.fromMs === fromMs && view.toMs === undefined}
-          onClick={() => onChange({ fromMs, toMs: undefined })}
-        >
-          {label}
-        </button>
-      ))}
-    </div>
+    <Toggles
+      label={t('review.period')}
+      of={presets.map(([label, fromMs]) => [
+        label,
+        view.fromMs === fromMs && view.toMs === undefined,
+        () => onChange({ fromMs, toMs: undefined }),
+      ])}
+    />
   );
 }
 
-interface TextOptionProps {
-  readonly label: string;
-  readonly value: string;
-  readonly size: number;
-  readonly onCommit: (text: string) => void;
-}
+const DEFAULTS = { countBy: DEFAULT_COUNT_BY, workingHours: DEFAULT_WORKING_HOURS };
+type TextOptionProps = ReviewProps & { readonly name: keyof typeof DEFAULTS };
 
 /** Commits on Enter or blur, because each change scans the history. */
-export function TextOption({ label, value, size, onCommit }: TextOptionProps): ReactElement {
+export function TextOption({ name, view, onChange }: TextOptionProps): ReactElement {
+  const t = useT();
+  const value = view[name];
   const commit = ({ value: typed }: HTMLInputElement): void => {
-    if (typed.trim() !== value) onCommit(typed.trim());
+    if (typed.trim() !== value) onChange({ [name]: typed.trim() || DEFAULTS[name] });
   };
   return (
     <label>
-      <span className="soft">{label}</span>
+      <span className="soft">{t(`review.${name}`)}</span>
       <input
         key={value}
-        size={size}
+        size={DEFAULTS[name].length}
         defaultValue={value}
         autoCapitalize="none"
         spellCheck={false}

@@ -4,6 +4,7 @@ import {
   type ReviewSort,
 } from '../../contract/review-options.ts';
 import { hrefOf } from '../base/hash-route.ts';
+import type { Query } from '../base/http.ts';
 import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import {
   readNotificationsView,
@@ -39,9 +40,7 @@ export function readReviewView(params: URLSearchParams): ReviewView {
 }
 
 /** The page and the API have the same parameters. Defaults are omitted. */
-export function reviewParams(
-  view: ReviewView,
-): Readonly<Record<string, string | readonly string[] | undefined>> {
+export function reviewParams(view: ReviewView): Query {
   const { fromMs, toMs, matchers, receiver, person, countBy, workingHours, sort } = view;
   return {
     from: toIsoString(fromMs),

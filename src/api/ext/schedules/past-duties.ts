@@ -25,6 +25,7 @@ export class PastDuties {
         startsAtMs: recordedMs,
         endsAtMs: elapsedMs,
         duty: undefined,
+        isUnknown: true,
         isComputed: false,
       });
     return duties.map(toDutyPeriod);

@@ -3,6 +3,7 @@ import { Clock } from '../../../base/clock.ts';
 import { Flags } from '../../../base/flags/flags.ts';
 import { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
+import { LOOKBACK_MS } from '../roster.ts';
 import { contains, edgeAfter, overlaps, type Period } from '../rotation.ts';
 import {
   changesOf,
@@ -27,8 +28,10 @@ const MAX_CHANGES = 5000;
 const MAX_PAGE_COUNTERS = 10_000;
 
 export interface RecordedDuty extends Period {
-  /** Undefined if it is unknown. */
+  /** Undefined if it is unknown, or the schedule did not exist. */
   readonly duty: Duty | undefined;
+  /** There is no duty, although the schedule may have existed. */
+  readonly isUnknown: boolean;
   /** No replica was running, so the duty was computed afterwards. */
   readonly isComputed: boolean;
 }
@@ -80,10 +83,11 @@ export class ShiftLog {
     const downtime = this.uptime.downtime();
     let atMs = Math.min(period.endsAtMs, Math.max(period.startsAtMs, this.retainedSinceMs));
     if (atMs > period.startsAtMs)
-      yield { ...period, endsAtMs: atMs, duty: undefined, isComputed: false };
+      yield { ...period, endsAtMs: atMs, duty: undefined, isUnknown: true, isComputed: false };
     while (atMs < period.endsAtMs) {
       const quarterEndMs = Math.min(period.endsAtMs, quarterStartMs(atMs) + QUARTER_MS);
-      const changes = validChanges(changesOf(this.#quarterAt(schedule, atMs)), downtime);
+      const stored = changesOf(this.#quarterAt(schedule, atMs));
+      const changes = validChanges(stored, downtime);
       for (let next = 0; atMs < quarterEndMs;) {
         const startsAtMs = atMs;
         while ((changes[next]?.atMs ?? Infinity) <= startsAtMs) next++;
@@ -94,7 +98,12 @@ export class ShiftLog {
           down ? edgeAfter(down, atMs) : Infinity,
         );
         const isComputed = down !== undefined && contains(down, startsAtMs);
-        yield { startsAtMs, endsAtMs: atMs, duty: changes[next - 1]?.duty, isComputed };
+        const duty = changes[next - 1]?.duty;
+        // Shorter downtime is computed in full for every schedule that existed.
+        const isLongDowntime = isComputed && down.endsAtMs - down.startsAtMs > LOOKBACK_MS;
+        const isFull = stored.length >= MAX_CHANGES && next === changes.length;
+        const isUnknown = duty === undefined && (isLongDowntime || isFull);
+        yield { startsAtMs, endsAtMs: atMs, duty, isUnknown, isComputed };
       }
     }
   }
@@ -199,7 +208,7 @@ export function isSameDuty(a: Duty | undefined, b: Duty | undefined): boolean {
   return fields.every((field) => a?.[field] === b?.[field]);
 }
 
-/** A replica that starts with an empty disk, and without its peers, computes a past that they have recorded. */
+/** A replica that starts with an old disk, and without its peers, computes a past that they have recorded. */
 function validChanges(
   changes: readonly DutyChange[],
   downtime: readonly Period[],
