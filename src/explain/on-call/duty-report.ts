@@ -36,8 +36,11 @@ export interface ReportQuery extends Period {
 export function* dutyReport(log: ShiftLog, query: ReportQuery): Steps<OnCallReport> {
   const { workingHours, schedule: selected, ...period } = query;
   const zones = new Map<string, HourTypes>();
-  const typesIn = (location: string): HourTypes =>
-    zones.getOrInsertComputed(location, () => new HourTypes(databaseZone(location), workingHours));
+  const typesIn = (location: string): HourTypes => {
+    const types = zones.get(location) ?? new HourTypes(databaseZone(location), workingHours);
+    zones.set(location, types);
+    return types;
+  };
   const reports: ScheduleReport[] = [];
   for (const schedule of selected === undefined ? log.schedules(period) : [selected]) {
     reports.push(yield* scheduleReport(log, schedule, period, typesIn));
@@ -71,7 +74,11 @@ function* scheduleReport(
   typesIn: (location: string) => HourTypes,
 ): Steps<ScheduleReport> {
   const tallies = new Map<string, Tally>();
-  const tallyOf = (person: string): Tally => tallies.getOrInsertComputed(person, emptyTally);
+  const tallyOf = (person: string): Tally => {
+    const tally = tallies.get(person) ?? emptyTally();
+    tallies.set(person, tally);
+    return tally;
+  };
   const unknown: Period[] = [];
   let knownSinceMs = Infinity;
   // The pages that no schedule caused have no hours that could be unknown.
