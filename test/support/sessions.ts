@@ -5,7 +5,7 @@ import type { Replica } from './replica.ts';
 import { tocsinProgram } from './servers.ts';
 
 /** `Cluster` reads the status without credentials. */
-const EXTENSIONS = `
+export const SESSION_EXTENSIONS = `
 access:
   grants: [{ to: [anyone], role: viewer }, { to: ['basic:emergency'], role: admin }]
 `;
@@ -20,7 +20,7 @@ export async function signIn(url: string): Promise<{ cookie: string }> {
 
 /** Starts three replicas with `flags`. No request waits for replication, as none does behind a load balancer. */
 export async function expectSignOutOnEveryReplica(flags: readonly string[]): Promise<void> {
-  const files = new AccessFiles(EXTENSIONS);
+  const files = new AccessFiles(SESSION_EXTENSIONS);
   using cleanup = new DisposableStack();
   cleanup.defer(() => files.remove());
   await using cluster = new Cluster('route: { receiver: r }\nreceivers: [{ name: r }]', [

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { clientOf } from '../support/access.ts';
 import { httpRequest } from '../support/http.ts';
 import type { WebhookSink } from '../support/webhook-sink.ts';
 import { TestBrowser } from './browser.ts';
@@ -119,6 +120,27 @@ it('reports totals and unknown hours, and keeps last month in the URL and the CS
   await page.getByLabel('From: Date').fill('2999-01-01');
   await page.getByText('The period must start in the past').waitFor();
   await page.waitForURL(/from=299/);
+  await page.close();
+});
+
+it('deletes the night that was given back together with its cover', async () => {
+  const inHours = (hours: number): string => new Date(Date.now() + hours * 3_600_000).toISOString();
+  for (const [id, body] of Object.entries({
+    cover: { member: 'bob', replaces: 'alice', endsAt: inHours(48) },
+    night: { member: 'alice', replaces: 'bob', startsAt: inHours(10), endsAt: inHours(20) },
+  })) {
+    const path = `/api/ext/v1/schedules/db/overrides/${id}`;
+    expect((await clientOf(world.server.url, {})('PUT', path, body)).status).toBeLessThan(300);
+  }
+  const { page } = await browser.open(world.at('#/on-call?view=list'));
+  const rows = page.getByRole('region', { name: 'db', exact: true }).locator('.schedule-overrides');
+  await rows.getByText('alice replaces bob').waitFor();
+  await rows.getByRole('button', { name: 'Delete', exact: true }).first().click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await onCall(page, 'db', 'alice');
+  await page.reload();
+  await onCall(page, 'db', 'alice');
+  await rows.getByText('alice replaces bob').waitFor({ state: 'detached' });
   await page.close();
 });
 
