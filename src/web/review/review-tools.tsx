@@ -17,7 +17,6 @@ export interface ReviewProps {
 }
 
 export function ReviewTools({ view, onChange }: ReviewProps): ReactElement {
-  const t = useT();
   return (
     <FilterToolbar>
       <PeriodPresets view={view} onChange={onChange} />
