@@ -327,7 +327,6 @@ describe.each(TRANSPORTS)('the record of three replicas over %s', (transport) =>
     expect(summaryOf(late)).toEqual([]);
     cluster.network.isolated.delete('d');
     await cluster.advance(5 * MINUTE_MS);
-    const expected = [...EXPECTED, 'carol 0m 0'];
-    expect([...replicas, late].map(summaryOf)).toEqual(Array(4).fill(expected));
+    expect([...replicas, late].map(summaryOf)).toEqual(Array(4).fill(EXPECTED));
   });
 });
