@@ -25,6 +25,9 @@ export type SilenceState = (typeof SILENCE_STATES)[number];
 export const SILENCE_SORTS = ['newest', 'creator'] as const;
 export type SilenceSort = (typeof SILENCE_SORTS)[number];
 
+export const MACHINE_SCOPES = ['none', 'exact', 'any-domain'] as const;
+export type MachineScope = (typeof MACHINE_SCOPES)[number];
+
 const MAX_MATCHERS = 200;
 const MAX_PREVIEW_ALERTS = 500;
 const MAX_EXPIRE_IDS = 1000;
@@ -34,6 +37,8 @@ const MAX_DURATION_MS = 100 * 366 * 86_400_000;
 const matcher = z.object({ name: labelName, operator: z.enum(OPERATORS), value: labelValue });
 const matchers = z.array(matcher).check(z.minLength(1), z.maxLength(MAX_MATCHERS));
 const furtherMatchers = z.optional(z.array(matchers).check(z.maxLength(MAX_RELATED_SILENCES)));
+
+const machineScope = z.optional(z.enum(MACHINE_SCOPES));
 
 const seenAlerts = z.object({
   filter: z.optional(z.array(labelValue).check(z.maxLength(MAX_MATCHERS))),
@@ -48,6 +53,10 @@ export type SeenAlerts = Infer<typeof seenAlerts>;
 export const previewRequest = z.object({
   matchers,
   also: described(furtherMatchers, 'The matchers of further silences, whose alerts are included.'),
+  machine: described(
+    machineScope,
+    'Includes the silences that saving with this value adds, and lists the alerts of the machine that none covers.',
+  ),
   limit: described(
     z.optional(z.int().check(z.minimum(0), z.maximum(MAX_PREVIEW_ALERTS))),
     'Number of alerts to return. Defaults to 50.',
@@ -66,12 +75,16 @@ export const saveSilenceRequest = z.object({
   ),
   id: described(
     z.optional(z.string().check(z.maxLength(64))),
-    'The silence to edit. Omitted fields keep their values.',
+    'The silence to edit. Omitted fields keep their values. Its `related` silences change with it, unless its matchers change.',
   ),
   matchers: z.optional(z.array(matcher).check(z.minLength(1))),
   also: described(
     furtherMatchers,
     'The matchers of further silences, which are created as `related` ones.',
+  ),
+  machine: described(
+    machineScope,
+    'If the matchers select a whole node or instance, `exact` adds `related` silences for its name in the other label, and `any-domain` also for that name in any domain. Any value replaces the previous `related` silences.',
   ),
   startsAt: described(
     z.optional(timestamp()),
@@ -114,7 +127,7 @@ export const silenceViewSchema = model('SilenceView', 'A silence.', () => ({
   ),
   related: optional(
     array(z.object({ id: string(), matcherSets: array(array(matcherViewSchema)) })),
-    'The unexpired silences that were created with this one, for other addresses of a machine. Only in lists.',
+    'The silences that are edited and expired with this one, for other names of a machine. Only in lists.',
   ),
 }));
 export type SilenceView = Infer<typeof silenceViewSchema>;
@@ -159,6 +172,18 @@ const machineAddressSchema = model(
 );
 export type MachineAddress = Infer<typeof machineAddressSchema>;
 
+const machinePreviewSchema = model('MachinePreview', 'The machine that a silence selects.', () => ({
+  name: string(),
+  domain: described(
+    oneOf(['fixed', 'open', 'ambiguous']),
+    '`any-domain` applies only to `open`. A `fixed` name has a domain or is an IP address. An `ambiguous` one fires in several domains.',
+  ),
+  uncovered: integer(
+    'Number of firing alerts that may belong to it, and that no silence of the request matches.',
+  ),
+  page: array(alertViewSchema, 'The most severe of them, up to `limit`.'),
+}));
+
 export const previewResponseSchema = model(
   'PreviewResponse',
   'The alerts that a silence would mute.',
@@ -172,8 +197,9 @@ export const previewResponseSchema = model(
     ),
     addresses: optional(
       array(machineAddressSchema),
-      'Set if the matchers select a whole node or instance: its other addresses that the client may silence.',
+      'Set if the matchers select a whole node or instance: the silences of its other names that the client may create.',
     ),
+    machine: optional(machinePreviewSchema, 'Set with `addresses`, if the request has `machine`.'),
     unseen: optional(
       integer(),
       'Number of matching alerts outside the `seen` list. They come first in `page`.',

@@ -201,13 +201,10 @@ describe('the silence form', () => {
     await page.locator('.facts').getByText('ada').waitFor();
 
     expect(hand.presses).toBe(3);
-    expect(await getJson(`${world.server.url}/api/v2/silences`)).toMatchObject([
-      {
-        matchers: [
-          { name: 'cluster', value: 'eu-1' },
-          { name: 'node', value: 'worker-7' },
-        ],
-      },
+    const inCluster = `${world.server.url}/api/v2/silences?filter=cluster%3Deu-1`;
+    expect(await getJson(inCluster)).toEqual(await getJson(`${world.server.url}/api/v2/silences`));
+    expect(await getJson(`${inCluster}&filter=node%3Dworker-7`)).toMatchObject([
+      { matchers: [{ name: 'cluster' }, { name: 'node' }] },
     ]);
     await page.close();
   });

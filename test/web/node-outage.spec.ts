@@ -99,70 +99,56 @@ describe('the silence form', () => {
     return page;
   }
   const OF_NODE = ['KubeNodeNotReady', 'KubeNodeUnreachable', 'KubeletPlegDurationHigh'];
-  const OF_MACHINE = [...OF_NODE, FULL, 'NodeFilesystemFilesFillingUp'];
 
-  it("lists the alerts of a node's address, but does not silence them unasked", async () => {
+  it("lists the alerts of a node's IP address as still notifying", async () => {
     const page = await openForm('{cluster="eu-1",node="worker-3"}');
-    await page.getByLabel('Also silence instance 10.0.1.3').waitFor();
-    await page.getByText('This mutes 2 more alerts').waitFor();
-    expect(await page.locator('.other-silence li').allInnerTexts()).toEqual([
-      `${FULL} critical · 10.0.1.3:9100 (/var)`,
-      'NodeFilesystemFilesFillingUp warning · 10.0.1.3:9100 (/)',
+    const uncovered = page.locator('.preview-uncovered');
+    await uncovered.getByText('2 other alerts that name worker-3 or its address').waitFor();
+    expect(await uncovered.locator('li strong').allInnerTexts()).toEqual([
+      FULL,
+      'NodeFilesystemFilesFillingUp',
     ]);
     await page.getByRole('button', { name: 'Silence 3 alerts for 2h' }).click();
     await page.locator('.facts').waitFor();
     expect(await silenced()).toEqual(OF_NODE);
   });
 
-  it.each([
-    ['node="worker-3"', 'Also silence instance 10.0.1.3'],
-    ['instance="10.0.1.3:9100"', 'Also silence node worker-3'],
-  ])('adds the other address to %s on request', async (filter, offer) => {
-    const page = await openForm(filter);
-    await page.getByLabel(offer).check();
-    await page.getByRole('button', { name: 'Silence 5 alerts for 2h' }).click();
-    await page.getByText('2 silences created').waitFor();
-    expect(await silenced()).toEqual(OF_MACHINE);
-  });
-
-  it('does not take the host of a central exporter for the node that it reports on', async () => {
-    const consul = { job: 'consul', instance: 'mon-1:9107' };
+  it('covers the addresses of a node whose alerts fire only later', async () => {
+    await world.post([alertOf('A', { node: 'fu-1' })]);
+    const page = await openForm('node="fu-1"');
+    await page.getByRole('button', { name: 'Silence 1 alert for 2h' }).click();
+    await page.locator('.facts').waitFor();
     await world.post([
-      alertOf('A', { ...consul, node: 'web-2' }),
-      alertOf('B', { instance: 'web-2:9100' }),
-      alertOf('C', { instance: 'mon-1:9100' }),
+      alertOf('B', { instance: 'fu-1:9100' }),
+      alertOf('C', { instance: 'fu-1.example.org:9100' }),
+      alertOf('D', { instance: 'fu-10:9100' }),
     ]);
-    const page = await openForm('node="web-2"');
-    await page.getByText('Alerts that use another name for this machine still notify.').waitFor();
-    expect(await page.locator('.other-silence label').allInnerTexts()).toEqual([
-      'Also silence instance web-2',
-    ]);
-    await page.getByLabel('Also silence').check();
-    await page.getByRole('button', { name: 'Silence 2 alerts for 2h' }).click();
-    await page.getByText('2 silences created').waitFor();
-    expect(await silenced()).toEqual(['A', 'B']);
+    expect(await silenced()).toEqual(['A', 'B', 'C']);
   });
 
-  it("covers the other ports of an instance's host", async () => {
+  it('covers the whole machine of an instance only on request, and other domains unless declined', async () => {
     await world.post([
       alertOf('A', { node: 'app-1' }),
       alertOf('B', { instance: 'app-1:9100' }),
       alertOf('C', { instance: 'app-1:9187' }),
+      alertOf('D', { instance: 'app-1.example.org:9100' }),
     ]);
     const page = await openForm('instance="app-1:9100"');
-    await page.getByLabel('Also silence node app-1').check();
-    await page.getByLabel('Also silence all ports of app-1').check();
+    await page.getByRole('button', { name: 'Silence 1 alert for 2h' }).waitFor();
+    await page.getByLabel('Silence the whole machine app-1').check();
+    await page.getByRole('button', { name: 'Silence 4 alerts for 2h' }).waitFor();
+    await page.getByLabel('Include app-1 in any domain').uncheck();
     await page.getByRole('button', { name: 'Silence 3 alerts for 2h' }).click();
-    await page.getByText('3 silences created').waitFor();
+    await page.locator('.facts').waitFor();
     expect(await silenced()).toEqual(['A', 'B', 'C']);
   });
 
-  it('drops the second silence when the matchers change', async () => {
+  it('creates one silence for only some alerts of a node', async () => {
     const page = await openForm('node="worker-3"');
-    await page.getByLabel('Also silence instance').check();
+    await page.getByLabel('Silence the whole machine').waitFor();
     await page.getByRole('combobox', { name: 'Matchers' }).fill('job=kubelet');
     await page.getByRole('button', { name: 'Silence 1 alert for 2h' }).click();
     await page.locator('.facts').waitFor();
-    expect(await silenced()).toEqual(['KubeletPlegDurationHigh']);
+    expect(await getJson(`${world.server.url}/api/v2/silences`)).toHaveLength(1);
   });
 });

@@ -111,45 +111,51 @@ describe('after a lost response', () => {
 });
 
 describe("a machine's silences", () => {
-  async function openPair(job: string, suffix = ''): Promise<void> {
+  async function createPair(
+    job: string,
+    times: object = { durationMs: 2 * HOUR_MS },
+  ): Promise<string> {
     const is = (name: string, value: string): object => ({ name, operator: '=', value });
     const { text } = await postJson(world.at('api/ext/v1/silences'), {
       key: job,
-      durationMs: 2 * HOUR_MS,
+      ...times,
       createdBy: 'ada',
       comment: 'reboot',
       matchers: [is('job', job), is('node', 'a')],
       also: [[is('job', job), is('instance', 'a:9100')]],
     });
-    await open(`#/silences/${(JSON.parse(text) as SilenceView).id}${suffix}`);
+    return (JSON.parse(text) as SilenceView).id;
   }
 
-  it('do not show the annotation that links them', async () => {
-    await openPair('linked');
+  it('share a page, without the annotation that links them', async () => {
+    await open(`#/silences/${await createPair('linked')}`);
+    await page.locator('.card').getByText('instance="a:9100"').waitFor();
     expect(await page.locator('.facts').innerText()).not.toContain('tocsin/related');
   });
 
-  it('are extended and expired together on request', async () => {
-    await openPair('pair');
+  it('share a row, and are extended and expired together', async () => {
+    await createPair('pair');
+    await open('#/silences?filter=job%3Dpair');
+    await page.getByText('whole machine').waitFor();
     await button('+1h').click();
-    await page.getByLabel(/^Also extend .*a:9100/).check();
-    await submit();
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await page.getByText(/^Extended to/).waitFor();
     expect((await active('pair')).map(hoursOf)).toEqual([3, 3]);
     await button('Expire').click();
-    await page.getByLabel(/^Also expire .*a:9100/).check();
     await submit();
-    await page.getByText('2 silences expired').waitFor();
+    await page.getByText('The silence has expired').waitFor();
     expect(await active('pair')).toEqual([]);
   });
 
-  it('get the same end in the form on request', async () => {
-    await openPair('ends', '/edit');
-    await button('8h').click();
-    await page.getByLabel(/^Use the same end .*a:9100/).check();
+  it('move together to another week', async () => {
+    const times = { startsAt: '2099-01-11T20:00:00.000Z', endsAt: '2099-01-11T22:00:00.000Z' };
+    await open(`#/silences/${await createPair('move', times)}/edit`);
+    await button('Set start and end').click();
+    await page.getByLabel('Starts: date').fill('2099-01-18');
     await submit();
-    await page.getByText('Silence updated').waitFor();
-    expect((await active('ends')).map(hoursOf)).toEqual([8, 8]);
+    await page.getByText('Silence scheduled').waitFor();
+    const found = await getJson(world.at('api/ext/v1/silences?filter=job%3Dmove'));
+    const moved = { startsAt: '2099-01-18T20:00:00.000Z', endsAt: '2099-01-18T22:00:00.000Z' };
+    expect((found as SilencesResponse).page).toMatchObject([moved, moved]);
   });
 });
 
@@ -177,7 +183,7 @@ describe('the form', () => {
     await page.getByRole('button', { name: 'Node n 1' }).click();
     await page.getByText('Alerts that use another name for this machine still notify.').waitFor();
     await page.getByRole('button', { name: 'Instance n:9100' }).waitFor({ state: 'detached' });
-    expect(await page.getByLabel('Also silence').count()).toBe(0);
+    expect(await page.getByLabel('Silence the whole machine').count()).toBe(0);
   });
 
   it("reports a violated rule in the user's language", async () => {
@@ -212,10 +218,15 @@ describe('a saved silence', () => {
   it('has its end in its row while it is pending, and a warning if its matchers contradict', async () => {
     const matchers = ['a', 'b'].map((value) => ({ name: 'job', operator: '=', value }));
     const times = { startsAt: '2099-03-01T10:00:00Z', endsAt: '2099-03-02T10:00:00Z' };
-    await postJson(world.at('api/ext/v1/silences'), { key: 'never', matchers, ...times });
+    await postJson(world.at('api/ext/v1/silences'), {
+      key: 'never',
+      comment: 'never',
+      matchers,
+      ...times,
+    });
     await open('#/silences?state=pending');
     await page.getByText('2 Mar 2099, 11:00').waitFor();
-    await page.getByRole('link', { name: /^Open/ }).click();
+    await page.getByRole('link', { name: 'Open: never' }).click();
     await page.getByText('This silence cannot mute anything').waitFor();
   });
 });

@@ -41,7 +41,7 @@ describe('the regular expressions of all silences', () => {
     const total = new PatternTotal();
     total.count(silence, 1);
     const exceededAt = (limit: number) =>
-      total.exceededBy(Silence.of(aRecord(large('b')), undefined), stored, {
+      total.exceededBy([Silence.of(aRecord(large('b')), undefined)], stored, {
         replacedIds: [],
         limit,
         nowMs: NOW,

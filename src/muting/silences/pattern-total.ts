@@ -4,7 +4,7 @@ import type { Silence } from './silence.ts';
 import { addTo } from './silence-space.ts';
 
 interface TotalOptions {
-  /** The silences that the new one replaces. */
+  /** The silences that the new ones replace. */
   readonly replacedIds: readonly string[];
   /** In instructions. */
   readonly limit: number;
@@ -24,15 +24,16 @@ export class PatternTotal {
   }
 
   /**
-   * Describes why the regular expressions of `silence` do not fit beside those of `stored`, or returns undefined. A silence
+   * Describes why the regular expressions of `silences` do not fit beside those of `stored`, or returns undefined. A silence
    * that adds no program always fits, so a store above the limit stays editable. Reads `stored` only near the limit.
    */
   exceededBy(
-    silence: Silence,
+    silences: readonly Silence[],
     stored: Iterable<Silence>,
     { replacedIds, limit, nowMs }: TotalOptions,
   ): string | undefined {
-    const added = new Set(patternsOf(silence, nowMs));
+    const patterns = silences.flatMap((silence) => patternsOf(silence, nowMs));
+    const added = new Set(patterns);
     if (sizeOf(added) === 0 || this.#upperBound + sizeOf(added) <= limit) return undefined;
     const kept = new Set<string>();
     for (const other of stored)
@@ -41,7 +42,7 @@ export class PatternTotal {
         if (!replacedIds.includes(other.id)) kept.add(pattern);
       }
     if (sizeOf(added) === 0) return undefined;
-    for (const pattern of patternsOf(silence, nowMs)) kept.add(pattern);
+    for (const pattern of patterns) kept.add(pattern);
     const total = sizeOf(kept);
     if (total <= limit) return undefined;
     return `regular expressions of all silences compile to ${total} instructions (limit: ${limit}): expire other silences, simplify the expression or raise the server's memory limit`;

@@ -5,6 +5,13 @@ import type { SilenceStore } from './silence-store.ts';
 import type { Silence } from './silence.ts';
 import type { SilencesMetrics } from './silences.metrics.ts';
 
+/** A silence to store. */
+export interface Admitted {
+  readonly silence: Silence;
+  /** The silence that it updates or replaces. Its own ID if it is new. */
+  readonly replacedId: string;
+}
+
 /** Enforces the limits on users' silences. A violation throws a CodedError `invalid`. */
 export class SilenceAdmission {
   readonly #store: SilenceStore;
@@ -17,11 +24,11 @@ export class SilenceAdmission {
     this.#limits = limits;
   }
 
-  /** Throws if there is no space for another silence. */
-  checkCount(): void {
+  /** Throws if there is no space for `added` more silences. */
+  checkCount(added = 1): void {
     const { maxSilences } = this.#limits;
     const count = this.#store.size;
-    if (maxSilences <= 0 || count < maxSilences) return;
+    if (maxSilences <= 0 || added === 0 || count + added <= maxSilences) return;
     throw new CodedError(
       'invalid',
       `exceeded maximum number of silences: ${count} (limit: ${maxSilences})`,
@@ -51,20 +58,27 @@ export class SilenceAdmission {
   }
 
   /**
-   * Throws unless `silence` fits into the heap share, and its regular expressions into their total. A change that adds
-   * nothing always fits, so a full store stays editable.
+   * Throws unless the silences of one author together fit into the heap share, and their regular expressions into their
+   * total. A change that adds nothing always fits, so a full store stays editable.
    */
-  checkSpace(silence: Silence, replacedId = silence.id): void {
+  checkSpace(all: readonly Admitted[]): void {
     const store = this.#store;
-    const { record } = silence;
+    const silences = all.map(({ silence }) => silence);
+    const record = silences[0]?.record;
+    if (record === undefined) return;
     const nowMs = nsToMs(record.updatedAtNs);
-    const exceeded = store.patterns.exceededBy(silence, store.values(), {
-      replacedIds: [silence.id, replacedId],
+    const exceeded = store.patterns.exceededBy(silences, store.values(), {
+      replacedIds: all.flatMap(({ silence, replacedId }) => [silence.id, replacedId]),
       limit: this.#limits.maxPatternSize,
       nowMs,
     });
     if (exceeded !== undefined) this.#reject(exceeded);
-    const growth = (): number => store.space.growthBy(record, store.get(replacedId)?.record);
+    const growth = (): number =>
+      all.reduce(
+        (sum, { silence, replacedId }) =>
+          sum + store.space.growthBy(silence.record, store.get(replacedId)?.record),
+        0,
+      );
     store.makeRoom(Math.max(0, growth()), record.createdBy, nowMs);
     const bytes = store.space.bytes + growth();
     const limit = store.limitFor(record.createdBy);

@@ -11,7 +11,7 @@ import { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import { msToNs, type SilenceRecord } from '../../state/records/records.ts';
 import { silenceLogFields } from './log-fields.ts';
 import { querySilences, type SilenceQuery, type SilenceView } from './query.ts';
-import { SilenceAdmission } from './silence-admission.ts';
+import { type Admitted, SilenceAdmission } from './silence-admission.ts';
 import { SILENCE_KIND } from './silence-kind.ts';
 import { SilenceLimits } from './silence-limits.ts';
 import { SilenceStore } from './silence-store.ts';
@@ -29,6 +29,12 @@ export type SilenceListener = (
   change: SilenceChange,
   previous: SilenceRecord | undefined,
 ) => void;
+
+interface Write extends Admitted {
+  readonly change: SilenceChange;
+  /** The expired version of the silence that it replaces. */
+  readonly ended?: SilenceRecord | undefined;
+}
 
 const NO_LISTENER: SilenceListener = () => undefined;
 
@@ -141,19 +147,27 @@ export class Silences {
    * a CodedError `invalid` or `not_found`.
    */
   async set(input: SilenceInput, nowMs: number, listener = NO_LISTENER): Promise<string> {
-    const nowNs = msToNs(nowMs);
-    const wanted = input.startsAtNs === GO_ZERO_TIME_NS ? { ...input, startsAtNs: nowNs } : input;
-    const problem = silenceProblem(wanted, (name) => this.matchers.isValidLabelName(name));
-    if (problem !== undefined) throw new CodedError('invalid', `invalid silence: ${problem}`);
-    if (wanted.id === '') return this.#create(wanted, undefined, nowNs, listener);
-    const existing = this.#getOrThrow(wanted.id);
-    if (!canUpdate(existing, wanted, nowNs)) return this.#create(wanted, existing, nowNs, listener);
-    const record = updatedRecord(wanted, existing, nowNs, this.#retentionNs);
-    const silence = this.#admission.compile(record);
-    this.#admission.checkSpace(silence);
-    this.#apply('update silence', silence, listener);
-    await this.#store.save([record]);
-    return record.id;
+    const [id = ''] = await this.setAll([input], nowMs, listener);
+    return id;
+  }
+
+  /** Like `set` for each input. If one is rejected, or they exceed a limit together, nothing changes. */
+  async setAll(
+    inputs: readonly SilenceInput[],
+    nowMs: number,
+    listener = NO_LISTENER,
+  ): Promise<readonly string[]> {
+    const writes = inputs.map((input) => this.#writeOf(input, msToNs(nowMs)));
+    this.#admission.checkCount(writes.filter(({ change }) => change === 'create silence').length);
+    this.#admission.checkSpace(writes);
+    for (const { change, silence, ended } of writes) {
+      if (ended !== undefined) this.#apply('expire silence', this.#store.compile(ended), listener);
+      this.#apply(change, silence, listener);
+    }
+    await this.#store.save(
+      writes.flatMap(({ silence: { record }, ended }) => (ended ? [ended, record] : [record])),
+    );
+    return writes.map(({ silence }) => silence.id);
   }
 
   /** Does nothing if the silence has expired. Rejects with a CodedError `not_found`. */
@@ -194,7 +208,7 @@ export class Silences {
   async keepEnded(record: SilenceRecord): Promise<void> {
     if (this.#store.get(record.id) === undefined) this.#admission.checkCount();
     const silence = this.#admission.compile(record);
-    this.#admission.checkSpace(silence);
+    this.#admission.checkSpace([{ silence, replacedId: silence.id }]);
     if (this.#apply('expire silence', silence, NO_LISTENER)) await this.#store.save([record]);
   }
 
@@ -212,13 +226,16 @@ export class Silences {
     return this.#store.collect(nowMs);
   }
 
-  async #create(
-    wanted: SilenceInput,
-    previous: SilenceRecord | undefined,
-    nowNs: bigint,
-    listener: SilenceListener,
-  ): Promise<string> {
-    this.#admission.checkCount();
+  #writeOf(input: SilenceInput, nowNs: bigint): Write {
+    const wanted = input.startsAtNs === GO_ZERO_TIME_NS ? { ...input, startsAtNs: nowNs } : input;
+    const problem = silenceProblem(wanted, (name) => this.matchers.isValidLabelName(name));
+    if (problem !== undefined) throw new CodedError('invalid', `invalid silence: ${problem}`);
+    const previous = wanted.id === '' ? undefined : this.#getOrThrow(wanted.id);
+    if (previous !== undefined && canUpdate(previous, wanted, nowNs)) {
+      const updated = updatedRecord(wanted, previous, nowNs, this.#retentionNs);
+      const silence = this.#admission.compile(updated);
+      return { change: 'update silence', silence, replacedId: previous.id };
+    }
     const startsAtNs = wanted.startsAtNs < nowNs ? nowNs : wanted.startsAtNs;
     const id = wanted.newId ?? this.ids.next();
     const record = updatedRecord(
@@ -229,11 +246,7 @@ export class Silences {
     );
     const silence = this.#admission.compile(record);
     const ended = previous && expiredRecord(replacedRecord(previous, id), nowNs, this.#retentionNs);
-    this.#admission.checkSpace(silence, ended?.id);
-    if (ended !== undefined) this.#apply('expire silence', this.#store.compile(ended), listener);
-    this.#apply('create silence', silence, listener);
-    await this.#store.save(ended === undefined ? [record] : [ended, record]);
-    return id;
+    return { change: 'create silence', silence, ended, replacedId: ended?.id ?? id };
   }
 
   /** Returns false if a later version exists. */

@@ -40,7 +40,7 @@ export function useSilencePages(
     queryKey: ['silences', listing],
     initialPageParam: 0,
     queryFn: ({ pageParam: offset, signal }) =>
-      fetchSilences({ ...listing, offset, limit: SILENCES_PER_PAGE }, signal),
+      fetchSilences({ ...listing, collapse: 'related', offset, limit: SILENCES_PER_PAGE }, signal),
     getNextPageParam: ({ counts, offset }) =>
       offset + SILENCES_PER_PAGE < counts[listing.state] ? offset + SILENCES_PER_PAGE : undefined,
   });

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
@@ -8,7 +7,6 @@ import { expireSilences, useExpirePreview } from '../queries/silences.ts';
 import { showDialog } from '../ui/dialog.tsx';
 import { FormDialog } from '../ui/form/form.tsx';
 import { Icon } from '../ui/icons.tsx';
-import { RelatedSilences } from './related-silences.tsx';
 import { nameOfSilence, SilenceMatchers } from './silence-matchers.tsx';
 
 interface ExpireProps {
@@ -36,10 +34,7 @@ export function ExpireButton(props: ExpireProps): ReactElement {
 /** The matchers of a silence never change, so its ID identifies what the user saw. */
 function ExpireDialog({ silences, onDone }: ExpireProps): ReactElement {
   const t = useT();
-  const [also, setAlso] = useState<readonly string[]>([]);
-  const related = new Map(silences.flatMap((one) => one.related ?? []).map((one) => [one.id, one]));
-  for (const { id } of silences) related.delete(id);
-  const ids = [...silences.map(({ id }) => id), ...also];
+  const ids = silences.map(({ id }) => id);
   const { unmuted = 0, stillMuted = 0 } = useExpirePreview(ids).data ?? {};
   const expire = async (): Promise<string> => {
     await expireSilences(ids);
@@ -59,18 +54,12 @@ function ExpireDialog({ silences, onDone }: ExpireProps): ReactElement {
       <ul className="expire-list" tabIndex={0} aria-label={t('nav.silences')}>
         {silences.map((one) => (
           <li key={one.id}>
-            <SilenceMatchers sets={one.matcherSets} />
+            <SilenceMatchers sets={one.matcherSets} related={one.related} />
             <span>{visibleText(one.comment)}</span>{' '}
             <span className="soft">– {visibleText(one.createdBy) || t('silence.nobody')}</span>
           </li>
         ))}
       </ul>
-      <RelatedSilences
-        related={[...related.values()]}
-        action="expire"
-        chosen={also}
-        onChange={setAlso}
-      />
       {unmuted > 0 && <p>{t('expire.unmuted', { n: unmuted })}</p>}
       {stillMuted > 0 && <p>{t('expire.stillMuted', { n: stillMuted })}</p>}
     </FormDialog>

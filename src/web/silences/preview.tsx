@@ -24,27 +24,48 @@ export function Preview({
   if (preview.error !== null) return <QueryError error={preview.error} />;
   const { data } = preview;
   if (data === undefined) return <Loading />;
-  const { unseen = 0 } = data;
+  const { unseen = 0, machine } = data;
   return (
     <div className={isOld || preview.isPlaceholderData ? 'preview preview-old' : 'preview'}>
       <p aria-live="polite">
         <strong>{t('preview.hits', { n: data.alerts, of: data.of })}</strong>
       </p>
       {unseen > 0 && <WarningBox>{t('preview.unseen', { n: unseen })}</WarningBox>}
+      <Alerts page={data.page} total={data.alerts} unseen={unseen} />
+      {machine !== undefined && machine.uncovered > 0 && (
+        <section className="preview-uncovered">
+          <WarningBox>
+            {t('machine.uncovered', { n: machine.uncovered, name: machine.name })}
+          </WarningBox>
+          <Alerts page={machine.page} total={machine.uncovered} unseen={0} />
+        </section>
+      )}
+    </div>
+  );
+}
+
+function Alerts({
+  page,
+  total,
+  unseen,
+}: Pick<PreviewResponse, 'page'> & Readonly<Record<'total' | 'unseen', number>>): ReactElement {
+  const t = useT();
+  return (
+    <>
       <ul className="preview-list">
-        {data.page.map((alert, index) => (
+        {page.map((alert, index) => (
           <li key={alert.fingerprint} className={`alert alert-${severityOf(alert.labels)}`}>
             <AlertBrief
               alert={alert}
-              list={data.page}
+              list={page}
               note={index < unseen ? t('preview.notListed') : undefined}
             />
           </li>
         ))}
       </ul>
-      {data.alerts > data.page.length && (
-        <p className="soft">{t('preview.more', { n: data.alerts - data.page.length })}</p>
+      {total > page.length && (
+        <p className="soft">{t('preview.more', { n: total - page.length })}</p>
       )}
-    </div>
+    </>
   );
 }

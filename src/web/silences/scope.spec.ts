@@ -30,6 +30,12 @@ describe('node and instance scopes', () => {
     expect(machines({ cluster: 'eu', node: '' })).toEqual([]);
   });
 
+  it('skip a NUMA node, which every machine has', () => {
+    expect(machines({ node: '0', instance: 'n-1:9100' })).toEqual([
+      ['instance', 'instance="n-1:9100"'],
+    ]);
+  });
+
   it("are not offered while the exporter's labels are unknown", () => {
     expect(kinds(matchersOf({ job: 'kubelet', instance: 'a:10250' }))).toEqual([['group', 2]]);
   });

@@ -65,7 +65,8 @@ function machineScopes(
   const cluster = linked.filter(({ name }) => name === 'cluster');
   const own = linked.filter(
     ({ name, operator, value }) =>
-      operator === '=' && value !== '' && !reporterLabels.includes(name),
+      // A plain number is a NUMA node or a member ID, which every machine may have.
+      operator === '=' && /\D/.test(value) && !reporterLabels.includes(name),
   );
   return MACHINE_LABELS.flatMap(([kind, names]) => {
     const [machine] = names.flatMap((name) => own.filter((one) => one.name === name));

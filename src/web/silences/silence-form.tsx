@@ -17,9 +17,8 @@ import { Time } from '../ui/time.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
 import { ContradictionWarning } from './contradiction-warning.tsx';
 import { draftFromSilence, problemsOf, timesOf, type Draft, type DraftProblem } from './draft.ts';
-import { OtherAddresses } from './other-addresses.tsx';
+import { MachineFields } from './machine-fields.tsx';
 import { Preview } from './preview.tsx';
-import { RelatedSilences } from './related-silences.tsx';
 import { TextFields } from './text-fields.tsx';
 import { type Affected, useAffected } from './use-affected.ts';
 import { useSave } from './use-save.ts';
@@ -146,9 +145,7 @@ function Fields({
         onChange={change}
       />
       <ContradictionWarning {...affected} />
-      {draft.id === undefined && (
-        <OtherAddresses draft={draft} matchers={affected.matchers} onChange={change} />
-      )}
+      <MachineFields draft={draft} affected={affected} onChange={change} />
       {(problems.includes('matchesAll') || confirmedAll) && (
         <WarningBox>
           <strong>{t('draft.matchesAll')}</strong>
@@ -168,12 +165,6 @@ function Fields({
         tried={tried}
         problem={errorFor('invalidTime', 'endsBeforeStart', 'endsInPast')}
         onChange={change}
-      />
-      <RelatedSilences
-        related={draft.saved?.related}
-        action="end"
-        chosen={draft.alsoEnding ?? []}
-        onChange={(alsoEnding) => change({ alsoEnding })}
       />
       <TextFields draft={draft} start={current} problem={errorFor('noComment')} onChange={change} />
     </>

@@ -8,8 +8,10 @@ import { useT } from '../i18n/i18n.tsx';
 /** The matchers of a silence. Multiple sets are alternatives. */
 export function SilenceMatchers({
   sets,
+  related,
 }: {
   readonly sets: readonly (readonly MatcherView[])[];
+  readonly related?: SilenceView['related'];
 }): ReactElement {
   const t = useT();
   return (
@@ -27,6 +29,7 @@ export function SilenceMatchers({
           })}
         </span>
       ))}
+      {related && <span className="badge">{t('machine.badge')}</span>}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { RELATED_ANNOTATION } from '../../contract/related-silences.ts';
 import type { SilenceView } from '../../contract/silences.ts';
 import type { HashRoute } from '../base/hash-route.ts';
 import { useNow } from '../base/now.ts';
@@ -36,10 +37,11 @@ export function SilencePage({ route }: { readonly route: HashRoute }): ReactElem
 function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactElement {
   const t = useT();
   usePageTitle(silence.comment === '' ? undefined : `${t('silence.title')}: ${silence.comment}`);
-  const [matchers = [], ...also] = silence.matcherSets;
-  const preview = usePreview({ matchers, also, limit: 50 });
+  const sets = [silence, ...(silence.related ?? [])].flatMap(({ matcherSets }) => matcherSets);
+  const [matchers = [], ...also] = sets;
+  const preview = usePreview({ matchers, also, machine: 'none', limit: 50 });
   const annotations = Object.entries(silence.annotations).filter(
-    ([name]) => name !== 'tocsin/related',
+    ([name]) => name !== RELATED_ANNOTATION,
   );
   return (
     <div className="page page-narrow">
@@ -53,7 +55,7 @@ function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactEl
       </div>
       {also.length === 0 && <ContradictionWarning preview={preview} matchers={matchers} />}
       <div className="card">
-        <SilenceMatchers sets={silence.matcherSets} />
+        <SilenceMatchers sets={sets} />
         <dl className="facts">
           <Fact name={t('silence.comment')}>
             {silence.comment === '' ? (

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import { ActionLink } from '../access/action.tsx';
+import { RELATED_ANNOTATION } from '../../contract/related-silences.ts';
 import type { SilenceView } from '../../contract/silences.ts';
 import { silenceHref } from '../alerts/alerts-url.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -27,7 +28,7 @@ export function SilenceRow({
     <article className={`silence silence-${state}`}>
       {state !== 'expired' && <SelectBox selection={selection} row={silence} name={name} />}
       <div className="silence-text">
-        <SilenceMatchers sets={silence.matcherSets} />
+        <SilenceMatchers sets={silence.matcherSets} related={silence.related} />
         <div className="silence-why">
           <a
             href={silenceHref(id)}
@@ -52,7 +53,10 @@ export function SilenceRow({
       <div className="silence-facts">
         <Remaining of={silence} />
         {silence.alerts !== undefined && (
-          <a className="soft" href={alertsOfSilenceHref(silence)}>
+          <a
+            className="soft"
+            href={silence.related ? silenceHref(id) : alertsOfSilenceHref(silence)}
+          >
             {t(state === 'active' ? 'silence.hits' : 'silence.wouldHit', { n: silence.alerts })}
           </a>
         )}
@@ -64,7 +68,9 @@ export function SilenceRow({
 
 export function SilenceButtons({ silence }: { readonly silence: SilenceView }): ReactElement {
   const t = useT();
-  const { id, state } = silence;
+  const { state, related = [], annotations } = silence;
+  // The form edits a machine through the silence that the others were derived from.
+  const { id } = related.find((one) => one.id === annotations[RELATED_ANNOTATION]) ?? silence;
   const isExpired = state === 'expired';
   // The form and API v2 support only one matcher set.
   const editable = silence.matcherSets.length === 1;

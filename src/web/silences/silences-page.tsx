@@ -121,7 +121,7 @@ function Listed({
   const total = data.pages[0]?.counts[state] ?? 0;
   const loadAll = async (): Promise<readonly SilenceView[]> => {
     const all = hasNextPage
-      ? (await fetchSilences({ ...listing, limit: MAX_PAGE_SIZE })).page
+      ? (await fetchSilences({ ...listing, collapse: 'related', limit: MAX_PAGE_SIZE })).page
       : [...byId.values()];
     return all
       .slice(0, MAX_PAGE_SIZE)

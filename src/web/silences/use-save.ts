@@ -8,20 +8,19 @@ import { saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import type { Editor } from '../ui/form/use-edit.tsx';
 import { useClockText } from '../ui/time.tsx';
-import { addressesOfDraft, matchersOfDraft, type Draft } from './draft.ts';
+import { keepsRelated, machineOfDraft, matchersOfDraft, type Draft } from './draft.ts';
 import { sameMatchers } from './scope.ts';
 import { nameOfSilence } from './silence-matchers.tsx';
 
-/** Returns the action that applies the user's changes to the current silence, and opens its page. After several silences, it opens the list. */
+/** Returns the action that applies the user's changes to the current silence, and opens its page. */
 export function useSave({ current, save, change, forget }: Editor<Draft>): () => Promise<string> {
   const t = useT();
   const clock = useClockText();
   const [formKey, setFormKey] = useState(randomId);
   const submit = async (draft: Draft, formHash: string): Promise<string> => {
-    const { id, startMs, endMs, durationMs, annotations, attempt, alsoEnding = [] } = draft;
+    const { id, startMs, endMs, durationMs, annotations, attempt } = draft;
     const [createdBy, comment] = [draft.createdBy.trim(), draft.comment.trim()];
     const matchers = matchersOfDraft(draft);
-    const also = addressesOfDraft(draft).map((each) => each.matchers);
     // A restored draft repeats its attempt, unless the user has turned it into another silence.
     const key = attempt && sameMatchers(attempt.matchers, matchers) ? attempt.key : formKey;
     change({ attempt: { key, matchers } });
@@ -29,7 +28,7 @@ export function useSave({ current, save, change, forget }: Editor<Draft>): () =>
       key,
       id,
       matchers,
-      also,
+      ...(!keepsRelated(draft) && { machine: machineOfDraft(draft) }),
       createdBy,
       comment,
       annotations,
@@ -43,19 +42,14 @@ export function useSave({ current, save, change, forget }: Editor<Draft>): () =>
       }
       throw error;
     });
-    for (const other of alsoEnding)
-      await saveSilence({ key: randomId(), id: other, endsAt: saved.endsAt });
     forget();
     // Do not remember a colleague's name as the user's own when editing their silence.
     if (id === undefined || createdBy !== current.createdBy)
       changePreferences({ creator: createdBy });
-    const isPending = saved.state === 'pending';
-    const list = isPending ? '#/silences?state=pending' : '#/silences';
-    if (window.location.hash === formHash)
-      goTo(also.length > 0 ? list : silenceHref(saved.id), 'replace');
-    if (also.length > 0) return t('silenceGroups.done', { n: also.length + 1 });
+    if (window.location.hash === formHash) goTo(silenceHref(saved.id), 'replace');
     const name = nameOfSilence(saved);
-    if (isPending) return t('silences.scheduled', { at: clock(saved.startsAt), name });
+    if (saved.state === 'pending')
+      return t('silences.scheduled', { at: clock(saved.startsAt), name });
     return t(id === undefined ? 'silences.created' : 'silences.changed', { name });
   };
   return () => {

@@ -4,16 +4,10 @@ import { compareBytewise } from '../../../base/compare.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import type { Silences } from '../../../muting/silences/silences.ts';
 import type { SilenceState } from '../../../muting/silences/silence.ts';
-import {
-  RELATED_ANNOTATION,
-  type SilenceView as StoredSilence,
-} from '../../../muting/silences/query.ts';
-import {
-  MAX_RELATED_SILENCES,
-  type SilenceSort,
-  type SilencesResponse,
-  type SilenceView,
-} from '../../../contract/silences.ts';
+import type { SilenceView as StoredSilence } from '../../../muting/silences/query.ts';
+import { isPrimary, relatedIn, type RelatedOf } from '../../../muting/silences/related.ts';
+import type { SilenceSort, SilencesResponse, SilenceView } from '../../../contract/silences.ts';
+import type { SilenceRecord } from '../../../state/records/records.ts';
 import { silenceView } from '../common/views.ts';
 
 const ALL: readonly SilenceState[] = ['active', 'pending', 'expired'];
@@ -32,6 +26,7 @@ export interface SilencesQuery {
   readonly search: string | undefined;
   /** Undefined keeps the order of API v2. */
   readonly sort: SilenceSort | undefined;
+  readonly collapsesRelated: boolean;
   readonly limit: number;
   readonly offset: number;
 }
@@ -39,39 +34,42 @@ export interface SilencesQuery {
 /** A page of silences, each with the number of firing alerts that it matches. */
 export function* silencesResponse(
   silences: Silences,
-  { states, filter, search, sort, limit, offset }: SilencesQuery,
+  { states, filter, search, sort, collapsesRelated, limit, offset }: SilencesQuery,
   alerts: readonly LabelSet[],
   nowMs: number,
 ): Steps<SilencesResponse> {
-  const passing = silences
+  const relatedOf = relatedIn(silences.records());
+  const found = silences
     .query({ states: new Set(ALL), filter }, nowMs)
     .filter((each) => search === undefined || mentions(each, wordsOf(search)));
+  const passing = collapsesRelated ? collapse(found, relatedOf) : found;
   const counts = { active: 0, pending: 0, expired: 0 };
   for (const { state } of passing) counts[state]++;
   if (sort !== undefined) passing.sort(COMPARATORS[sort]);
   const page = passing
     .filter(({ state }) => states === undefined || states.has(state))
     .slice(offset, offset + limit);
-  const views = yield* withMatchCounts(page, silences, alerts, nowMs);
-  return { counts, offset, page: withRelated(views, silences, nowMs) };
+  const membersOf = (record: SilenceRecord): readonly SilenceRecord[] =>
+    collapsesRelated ? [record, ...relatedOf(record)] : [record];
+  const matches = yield* matchCounts(page, membersOf, silences, alerts, nowMs);
+  const views = page.map((each): SilenceView => {
+    const view = silenceView(each, matches.get(each.record.id));
+    const related = relatedOf(each.record)
+      .map((record) => silenceView({ ...each, record }))
+      .map(({ id, matcherSets }) => ({ id, matcherSets }));
+    return related.length === 0 ? view : { ...view, related };
+  });
+  return { counts, offset, page: views };
 }
 
-function withRelated(
-  views: readonly SilenceView[],
-  silences: Silences,
-  nowMs: number,
-): readonly SilenceView[] {
-  if (!views.some(({ annotations }) => RELATED_ANNOTATION in annotations)) return views;
-  const unexpired = silences
-    .query({ states: new Set(['active', 'pending']), filter: [] }, nowMs)
-    .filter(({ record }) => RELATED_ANNOTATION in record.annotations);
-  const sets = Map.groupBy(unexpired, ({ record }) => record.annotations[RELATED_ANNOTATION]);
-  return views.map((view) => {
-    const related = (sets.get(view.annotations[RELATED_ANNOTATION]) ?? [])
-      .slice(0, MAX_RELATED_SILENCES + 1)
-      .filter(({ record }) => record.id !== view.id)
-      .map((each) => ({ id: each.record.id, matcherSets: silenceView(each).matcherSets }));
-    return related.length === 0 ? view : { ...view, related };
+/** Keeps one of each group of related silences: the one that the user wrote, even if only another passes the filter. */
+function collapse(found: readonly StoredSilence[], relatedOf: RelatedOf): StoredSilence[] {
+  const listed = new Set<string>();
+  return found.flatMap(({ record, state }) => {
+    if (listed.has(record.id)) return [];
+    const related = relatedOf(record);
+    for (const { id } of related) listed.add(id);
+    return [{ record: related.find(isPrimary) ?? record, state }];
   });
 }
 
@@ -90,38 +88,41 @@ function mentions({ record }: StoredSilence, words: readonly string[]): boolean 
   return words.every((word) => texts.some((text) => text.includes(word)));
 }
 
-function* withMatchCounts(
+/** By the ID of each silence of the page, the number of alerts that any of its members matches. */
+function* matchCounts(
   page: readonly StoredSilence[],
+  membersOf: (record: SilenceRecord) => readonly SilenceRecord[],
   silences: Silences,
   alerts: readonly LabelSet[],
   nowMs: number,
-): Steps<readonly SilenceView[]> {
-  const matches = new Map<string, number>();
-  if (page.some(({ state }) => state === 'active')) {
+): Steps<ReadonlyMap<string, number | undefined>> {
+  const active = page.filter(({ state }) => state === 'active').map(({ record }) => record);
+  const matches = new Map<string, number | undefined>(active.map(({ id }) => [id, 0]));
+  const listedIds = new Map(
+    active.flatMap((each) => membersOf(each).map(({ id }) => [id, each.id])),
+  );
+  if (active.length > 0) {
     yield* forEachInSteps(alerts, (labels) => {
       const decision = silences.decide(labels, nowMs);
       if (decision.kind !== 'muted') return;
-      for (const id of decision.ids) matches.set(id, (matches.get(id) ?? 0) + 1);
+      for (const id of new Set(decision.ids.map((each) => listedIds.get(each))))
+        if (id !== undefined) matches.set(id, (matches.get(id) ?? 0) + 1);
     });
   }
-  let inactive = 0;
-  const views: SilenceView[] = [];
-  for (const each of page) {
-    if (each.state === 'active') views.push(silenceView(each, matches.get(each.record.id) ?? 0));
-    else if (inactive++ < MAX_INACTIVE_COUNTED)
-      views.push(silenceView(each, yield* countMatches(each, alerts)));
-    else views.push(silenceView(each));
-  }
-  return views;
+  const inactive = page.filter(({ state }) => state !== 'active');
+  for (const { record } of inactive.slice(0, MAX_INACTIVE_COUNTED))
+    matches.set(record.id, yield* countMatches(membersOf(record), alerts));
+  return matches;
 }
 
-/** Counts the alerts that an inactive silence would mute. Undefined if its matchers do not compile. */
+/** Counts the alerts that inactive silences would mute. Undefined if their matchers do not compile. */
 function* countMatches(
-  { record }: StoredSilence,
+  records: readonly SilenceRecord[],
   alerts: readonly LabelSet[],
 ): Steps<number | undefined> {
   try {
-    const sets = record.matcherSets
+    const sets = records
+      .flatMap(({ matcherSets }) => matcherSets)
       .filter((set) => set.length > 0)
       .map((set) => set.map(({ operator, name, value }) => createMatcher(operator, name, value)));
     let matches = 0;

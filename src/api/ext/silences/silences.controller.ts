@@ -48,6 +48,10 @@ const listQuery = z.object({
     z.optional(z.enum(SILENCE_SORTS)),
     '`newest`: latest start first. By default, as in API v2: the next to end or start comes first.',
   ),
+  collapse: singleParam(
+    z.optional(z.enum(['related'])),
+    '`related`: list and count related silences as one, with the alerts of all.',
+  ),
   limit: countParam('Number of silences.', 100, 500),
   offset: countParam('Number of silences to skip.', 0),
 });
@@ -70,7 +74,7 @@ export class SilencesController {
   })
   async list(
     @Query({ schema: listQuery })
-    { state, filter, search, sort, limit, offset }: z.infer<typeof listQuery>,
+    { state, filter, search, sort, collapse, limit, offset }: z.infer<typeof listQuery>,
     @Headers('if-none-match') ifNoneMatch: string | undefined,
     @Res({ passthrough: true }) reply: ETagReply,
   ): Promise<Buffer | undefined> {
@@ -79,6 +83,7 @@ export class SilencesController {
       filter: parseFilter(filter, this.parser),
       search,
       sort,
+      collapsesRelated: collapse === 'related',
       limit,
       offset,
     });
@@ -146,7 +151,8 @@ export class SilencesController {
   @Endpoint({
     summary: 'Expire several silences',
     role: 'responder',
-    description: 'Also skips occurrences of planned silences that have not been created yet.',
+    description:
+      'Includes their related silences. Also skips occurrences of planned silences that have not been created yet.',
     bodyLimits: EXT_BODY,
     response: expireResponseSchema,
   })

@@ -6,6 +6,7 @@ import { SilencesModule } from '../../../muting/silences/silences.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { SilenceAuthorizer } from '../../v2/silence-authorizer.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';
+import { MachinesService } from './machines.service.ts';
 import { MatchersController } from './matchers.controller.ts';
 import { SilenceSaver } from './silence-saver.ts';
 import { SilencesController } from './silences.controller.ts';
@@ -21,6 +22,6 @@ import { SilencesService } from './silences.service.ts';
     SilencesModule,
   ],
   controllers: [MatchersController, SilencesController],
-  providers: [SilenceAuthorizer, SilenceSaver, SilencesService],
+  providers: [MachinesService, SilenceAuthorizer, SilenceSaver, SilencesService],
 })
 export class SilencesApiModule {}

@@ -2,13 +2,15 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
 import { CodedError, messageOf, stackOf } from '../../../base/errors.ts';
 import { Logger } from '../../../base/logger.ts';
-import { TimeSlices } from '../../../base/time-slices.ts';
+import { forEachInSteps, type Steps, TimeSlices } from '../../../base/time-slices.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
+import type { LabelSet } from '../../../labels/label-set.ts';
 import { findContradiction } from '../../../labels/matchers/contradiction.ts';
-import { createMatcher, type Matcher } from '../../../labels/matchers/matcher.ts';
+import { type Matcher, matchesAll } from '../../../labels/matchers/matcher.ts';
 import { PlannedSilenceReconciler } from '../../../muting/planned-silences/reconciler.ts';
 import type { Upcoming } from '../../../muting/planned-silences/upcoming.ts';
-import { machineAddresses } from '../../../muting/silences/machine-addresses.ts';
+import { lacksDomain } from '../../../muting/silences/machine.ts';
+import { relatedIn } from '../../../muting/silences/related.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
 import type { SilenceRecord } from '../../../state/records/records.ts';
 import type { Caller } from '../../access/caller.ts';
@@ -16,7 +18,6 @@ import { Audit } from '../../audit/audit.ts';
 import {
   type ExpirePreview,
   type ExpireResponse,
-  MAX_RELATED_SILENCES,
   type PreviewRequest,
   type PreviewResponse,
   type SeenAlerts,
@@ -27,10 +28,16 @@ import { ApiError } from '../../http/api-error.ts';
 import { exceededMatcherLimit } from '../../v2/matcher-limits.ts';
 import { type AlertListParams, alertListQuery } from '../alerts/alert-list-query.ts';
 import { AlertsService } from '../alerts/alerts.service.ts';
-import { parseField, rejectIfExceeded } from '../common/errors.ts';
+import { rejectIfExceeded } from '../common/errors.ts';
 import { validate } from '../common/schema.pipe.ts';
 import { silenceView } from '../common/views.ts';
 import { HistoryService } from '../../../explain/history/history.service.ts';
+import {
+  compileMatchers,
+  type FoundMachine,
+  MachinesService,
+  matcherSetsOf,
+} from './machines.service.ts';
 import { type SilencesQuery, silencesResponse } from './silence-views.ts';
 
 type ExpireResult = ExpireResponse['silences'][number];
@@ -43,6 +50,7 @@ export class SilencesService {
   constructor(
     private readonly silences: Silences,
     private readonly reconciler: PlannedSilenceReconciler,
+    private readonly machines: MachinesService,
     private readonly alerts: AlertsService,
     private readonly lookup: AlertLookup,
     private readonly history: HistoryService,
@@ -68,28 +76,36 @@ export class SilencesService {
 
   /** @throws ApiError 400 */
   async preview(
-    { matchers, also = [], limit = DEFAULT_PREVIEW_ALERTS, seen }: PreviewRequest,
+    { matchers, also = [], machine: scope, limit = DEFAULT_PREVIEW_ALERTS, seen }: PreviewRequest,
     caller: Caller,
   ): Promise<PreviewResponse> {
     rejectIfExceeded('matchers', exceededMatcherLimit([matchers, ...also].flat()));
-    const compiled = compile('matchers', matchers);
-    const others = also.map((each, index) => compile(`also.${index}`, each));
+    const compiled = compileMatchers('matchers', matchers);
+    const machine = await this.machines.find(matchers, scope, caller);
+    const others = [...also, ...matcherSetsOf(machine, scope)].map((each, index) =>
+      compileMatchers(`also.${index}`, each),
+    );
     const list = seen && (await this.alerts.list(toListParams(seen)));
     const preview = await this.slices.run(
       this.lookup.preview(compiled, limit, list?.alerts, others),
     );
     const contradiction = findContradiction(compiled);
-    const addresses = await this.#addressesOf(compiled, caller);
+    const machinePreview =
+      scope &&
+      machine &&
+      (await this.slices.run(this.#previewMachine(machine, [compiled, ...others], limit)));
     return {
       ...preview,
       ...(contradiction && { contradiction }),
       ...(!caller.maySilence(compiled) && { forbidden: true }),
-      ...(addresses && { addresses }),
+      ...(machine && { addresses: machine.addresses }),
+      ...(machinePreview && { machine: machinePreview }),
     };
   }
 
   previewExpiry(ids: readonly string[]): Promise<ExpirePreview> {
-    return this.slices.run(this.lookup.previewExpiry(new Set(ids)));
+    const all = [...this.#withRelated(ids).values()].flat();
+    return this.slices.run(this.lookup.previewExpiry(new Set(all)));
   }
 
   async expire(ids: readonly string[], caller: Caller): Promise<readonly ExpireResult[]> {
@@ -98,12 +114,16 @@ export class SilencesService {
     const hasUnknown = ids.some((id) => this.silences.get(id, nowMs) === undefined);
     const upcoming = hasUnknown ? await this.slices.run(this.reconciler.upcoming(nowMs)) : [];
     // All are checked first, so that a rejected request expires nothing.
-    for (const id of ids) caller.checkStoredSilence(id, this.#matcherSetsOf(id, upcoming));
+    const members = this.#withRelated(ids);
+    for (const id of [...members.values()].flat())
+      caller.checkStoredSilence(id, this.#matcherSetsOf(id, upcoming));
     const results = await Promise.all(
       ids.map((id) =>
         this.#resultOf(id, async () => {
           await this.audit.recordSilenceChanges(caller, (listener) =>
-            this.silences.expire(id, nowMs, listener),
+            Promise.all(
+              (members.get(id) ?? []).map((each) => this.silences.expire(each, nowMs, listener)),
+            ),
           );
           return true;
         }),
@@ -121,17 +141,29 @@ export class SilencesService {
     );
   }
 
-  async #addressesOf(
-    matchers: readonly Matcher[],
-    caller: Caller,
-  ): Promise<PreviewResponse['addresses']> {
-    const granted = caller.permissions?.grants.flatMap((grant) => grant.matchers) ?? [];
-    // Node names and addresses repeat between clusters.
-    const context = ['cluster', ...granted.map(({ name }) => name)];
-    const found = await this.slices.run(machineAddresses(matchers, context, this.lookup.firing()));
-    return found
-      ?.slice(0, MAX_RELATED_SILENCES)
-      .filter((each) => caller.maySilence(compile('matchers', each.matchers)));
+  /** For each ID, itself and those of its related silences. */
+  #withRelated(ids: readonly string[]): ReadonlyMap<string, readonly string[]> {
+    const relatedOf = relatedIn(this.silences.records());
+    return new Map(
+      ids.map((id) => {
+        const stored = this.silences.get(id, this.clock.now());
+        return [id, [id, ...(stored ? relatedOf(stored.record) : []).map((each) => each.id)]];
+      }),
+    );
+  }
+
+  *#previewMachine(
+    { name, alerts, isAmbiguous }: FoundMachine,
+    sets: readonly (readonly Matcher[])[],
+    limit: number,
+  ): Steps<PreviewResponse['machine']> {
+    const uncovered: LabelSet[] = [];
+    yield* forEachInSteps(alerts, (labels) => {
+      if (!sets.some((set) => matchesAll(set, labels))) uncovered.push(labels);
+    });
+    const open = isAmbiguous ? 'ambiguous' : 'open';
+    const page = yield* this.lookup.mostSevere([uncovered], limit);
+    return { name, domain: lacksDomain(name) ? open : 'fixed', uncovered: uncovered.length, page };
   }
 
   /** `expire` returns whether the silence exists. */
@@ -156,12 +188,6 @@ export class SilencesService {
       .filter(({ next }) => next.some((occurrence) => occurrence.id === id))
       .map(({ silence }) => silence.matchers);
   }
-}
-
-function compile(field: string, matchers: PreviewRequest['matchers']): readonly Matcher[] {
-  return matchers.map(({ name, operator, value }, index) =>
-    parseField(`${field}.${index}`, () => createMatcher(operator, name, value.toWellFormed())),
-  );
 }
 
 function toListParams(seen: SeenAlerts): AlertListParams {
