@@ -121,6 +121,16 @@ describe('an edit', () => {
     });
   });
 
+  it('gives an open-ended maintenance window an end on a whole hour', async () => {
+    const plan = { matchers: ['job="open"'] };
+    const { next } = await call<PlannedSilenceView>('PUT', 'ext/v1/silences/named/open', plan);
+    const endsAt = `${inHours(3).slice(0, 13)}:00:00.000Z`;
+    await save({ key: 'open', id: next[0]?.id, endsAt });
+    const { planned } = await call<PlannedSilencesResponse>('GET', 'ext/v1/silences/planned');
+    await call('DELETE', 'ext/v1/silences/named/open');
+    expect(planned).toMatchObject([{ next: [{ state: 'active', endsAt }] }]);
+  });
+
   it('of the matchers of a running maintenance window is listed as its replacement', async () => {
     const plan = { matchers: ['job="window"'], comment: 'weekly' };
     const { next } = await call<PlannedSilenceView>('PUT', 'ext/v1/silences/named/window', plan);

@@ -188,6 +188,39 @@ describe('a silence without an end', () => {
     expect(old.map(([, , state]) => state)).toEqual(['expired']);
   });
 
+  it.each(['2026-03-01T12:00:00Z', '2026-03-02T10:00:00Z', '2026-03-03T12:00:00Z'])(
+    'ends at %s if a user sets that end',
+    async (end) => {
+      write(OPEN, '2026-03-01T10:20:00Z');
+      const [record = aRecord()] = silences.records();
+      await silences.set({ ...record, endsAtNs: msToNs(at(end)) }, at('2026-03-01T10:30:00Z'));
+      const [upcoming] = resultOf(reconciler.upcoming(at('2026-03-01T10:31:00Z')));
+      expect(upcoming?.next).toMatchObject([{ endsAtMs: at(end) }]);
+      for (const now of ['2026-03-01T11:00:00Z', '2026-03-04T08:00:00Z']) write(OPEN, now);
+      expect(seen(end)).toEqual([['03-01T10:00', end.slice(5, 16), 'expired']]);
+    },
+  );
+
+  it.each(['2026-03-01T10:30:00Z', '2026-03-01T11:00:30Z'])(
+    'is still extended if a user changes only its comment at %s',
+    async (now) => {
+      write(OPEN, '2026-03-01T10:20:00Z');
+      const [record = aRecord()] = silences.records();
+      await silences.set({ ...record, comment: 'new' }, at(now));
+      write(OPEN, '2026-03-01T12:00:00Z');
+      expect(seen(now)).toEqual([['03-01T10:00', '03-02T13:00', 'active']]);
+    },
+  );
+
+  it('is extended again if it is added back hours after a user expired it', async () => {
+    write(OPEN, '2026-03-01T10:20:00Z');
+    const [record = aRecord()] = silences.records();
+    await silences.expire(record.id, at('2026-03-01T10:30:00Z'));
+    write('{ name: other, matchers: [a="b"], ends_at: 2026-01-01 }', '2026-03-01T10:40:00Z');
+    for (const now of ['2026-03-01T15:20:00Z', '2026-03-01T16:00:00Z']) write(OPEN, now);
+    expect(seen('2026-03-01T16:00:00Z')).toEqual([['03-01T15:00', '03-02T17:00', 'active']]);
+  });
+
   it('is active again after it is removed and added back', async () => {
     for (const text of [
       OPEN,

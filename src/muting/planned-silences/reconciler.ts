@@ -10,6 +10,7 @@ import { sameMatcherSets } from '../silences/silence.ts';
 import { type SilenceListener, Silences } from '../silences/silences.ts';
 import { AHEAD_MS, type Occurrence, occurrenceSearch, type RecurrenceOf } from './occurrences.ts';
 import { NamedSilences } from './named-silences.ts';
+import { floorHour, hasUserEnd, rollingEndMs } from './open-ended.ts';
 import { isDerivedUuid, plannedId, plannedRecord } from './planned-record.ts';
 import { reinstated, retracted } from './retraction.ts';
 import { extendUntilResolved } from './until-resolved.ts';
@@ -25,8 +26,6 @@ import {
 
 /** How long peers have to reinstate a silence that they plan and this replica does not. */
 const PEER_GRACE_MS = 30_000;
-
-const floorHour = (ms: number): number => Math.floor(ms / HOUR_MS) * HOUR_MS;
 
 /** The planned silences of one configuration. */
 export interface Planned {
@@ -248,11 +247,6 @@ export class PlannedSilenceReconciler {
     return id;
   }
 
-  /**
-   * An open-ended silence ends a day ahead and is extended every hour, so that it expires if it is
-   * removed from the file or no Tocsin replica is left. Its end is always a whole hour; any other
-   * end means that a user expired it.
-   */
   #extendOpenEnded(silence: PlannedSilence, plan: OpenPlan, nowMs: number): string {
     const id = openId(silence, plan);
     if (plan.endsAtMs !== undefined && plan.endsAtMs <= nowMs) return id;
@@ -269,9 +263,9 @@ export class PlannedSilenceReconciler {
     const startedMs =
       existing === undefined || isReadded ? hourMs : nsToMs(existing.record.startsAtNs);
     const startsAtMs = plan.startsAtMs ?? startedMs;
-    const versionMs = isReadded ? nsToMs(existing.record.updatedAtNs) + 1 : hourMs;
-    const ahead = Math.ceil((Math.max(hourMs, startsAtMs) + AHEAD_MS) / HOUR_MS) * HOUR_MS;
-    const occurrence = { startsAtMs, endsAtMs: plan.endsAtMs ?? ahead + HOUR_MS };
+    // `hasUserEnd` needs a version within this hour.
+    const versionMs = Math.max(hourMs, isReadded ? nsToMs(existing.record.updatedAtNs) + 1 : 0);
+    const occurrence = { startsAtMs, endsAtMs: plan.endsAtMs ?? rollingEndMs(startsAtMs, nowMs) };
     this.silences.make(
       plannedRecord(silence, occurrence, { id, versionMs }, this.#retentionMs),
       nowMs,
@@ -352,11 +346,6 @@ function planKey(silence: PlannedSilence): string {
 
 function isOccurrence(record: SilenceRecord): boolean {
   return isDerivedUuid(record.id) && !isPlanRecord(record);
-}
-
-/** Only for open-ended silences, which the reconciler always ends at a whole hour. */
-function hasUserEnd({ endsAtNs }: SilenceRecord): boolean {
-  return nsToMs(endsAtNs) % HOUR_MS !== 0;
 }
 
 function storedOccurrence({ record, state }: SilenceView): NextOccurrence {
