@@ -27,7 +27,10 @@ export const plannedOccurrenceSchema = model(
     startsAt: timestamp(),
     endsAt: optional(timestamp(), 'Omitted if it lasts until it is removed.'),
     state: oneOf(['active', 'pending', 'skipped', 'replaced']),
-    replacedBy: optional(string(), 'The ID of the silence that an edit has put in its place.'),
+    replacedBy: optional(
+      string(),
+      'The ID of the unexpired silence that an edit has put in its place.',
+    ),
   }),
 );
 export type PlannedOccurrence = Infer<typeof plannedOccurrenceSchema>;

@@ -131,12 +131,19 @@ describe('an edit', () => {
     expect(planned).toMatchObject([{ next: [{ state: 'active', endsAt }] }]);
   });
 
-  it('of the matchers of a running maintenance window is listed as its replacement', async () => {
+  it('of the matchers of a running maintenance window is listed as its replacement, until that expires', async () => {
     const plan = { matchers: ['job="window"'], comment: 'weekly' };
     const { next } = await call<PlannedSilenceView>('PUT', 'ext/v1/silences/named/window', plan);
-    const { id } = await save({ key: 'window', id: next[0]?.id, matchers: [is('job', 'other')] });
-    const { planned } = await call<PlannedSilencesResponse>('GET', 'ext/v1/silences/planned');
-    expect(planned).toMatchObject([{ next: [{ state: 'replaced', replacedBy: id }] }]);
+    const planned = async (): Promise<PlannedSilencesResponse['planned']> =>
+      (await call<PlannedSilencesResponse>('GET', 'ext/v1/silences/planned')).planned;
+    const first = await save({ key: 'window', id: next[0]?.id, matchers: [is('job', 'other')] });
+    expect(await planned()).toMatchObject([
+      { next: [{ state: 'replaced', replacedBy: first.id }] },
+    ]);
+    const { id } = await save({ key: 'again', id: first.id, matchers: [is('job', 'third')] });
+    expect(await planned()).toMatchObject([{ next: [{ state: 'replaced', replacedBy: id }] }]);
+    await call('POST', 'ext/v1/silences/expire', { ids: [id] });
+    expect(await planned()).toMatchObject([{ next: [{ state: 'skipped' }] }]);
   });
 });
 

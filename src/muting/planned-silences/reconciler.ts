@@ -220,10 +220,22 @@ export class PlannedSilenceReconciler {
       return {
         ...occurrence,
         state: stored?.state,
-        replacedBy: stored?.record.annotations[REPLACED_ANNOTATION],
+        replacedBy: this.#replacementOf(stored, nowMs),
       };
     const isOpenEnded = occurrence.endsAtMs === undefined && !hasUserEnd(stored.record);
     return { ...storedOccurrence(stored), ...(isOpenEnded && { endsAtMs: undefined }) };
+  }
+
+  /** The ID of the unexpired silence that one or more edits have put in place of an expired one. */
+  #replacementOf(expired: SilenceView | undefined, nowMs: number): string | undefined {
+    // Clients of API v2 can set the annotation, and so form a cycle.
+    const seen = new Set<string>();
+    let current = expired;
+    while (current?.state === 'expired' && !seen.has(current.record.id)) {
+      seen.add(current.record.id);
+      current = this.silences.get(current.record.annotations[REPLACED_ANNOTATION] ?? '', nowMs);
+    }
+    return current?.state === 'expired' ? undefined : current?.record.id;
   }
 
   #write(silence: PlannedSilence, occurrence: Occurrence, nowMs: number): string {
