@@ -48,7 +48,7 @@ export function parseDuration(text: string): number | undefined {
   for (const [, amount, word = ''] of compact.matchAll(/(\d+(?:\.\d+)?)(\p{L}+)/gu)) {
     const unit = UNITS_MS.find(([pattern]) => pattern.test(word));
     if (unit === undefined) return undefined;
-    ms += Number(amount) * unit[1];
+    ms += Math.round(Number(amount) * unit[1]);
   }
   return ms > 0 && ms < 100 * 365 * DAY_MS ? ms : undefined;
 }
