@@ -79,7 +79,7 @@ describe('after a lost response', () => {
     expect(await active('edit')).toHaveLength(1);
   });
 
-  it('+1h adds one hour, as does a double click', async () => {
+  it('+1h adds one hour, and then one for each fast click', async () => {
     await open(`#/silences/${await world.silence({ job: 'extend' }, { hours: 2 })}`);
     await loseResponse();
     await button('+1h').click();
@@ -87,9 +87,9 @@ describe('after a lost response', () => {
     await button('+1h').click();
     await page.getByText(/^Extended to/).waitFor();
     expect((await active('extend')).map(hoursOf)).toEqual([3]);
-    await button('+1h').dblclick();
-    await page.getByText(/^(4h|3h 59m)$/).waitFor();
-    expect((await active('extend')).map(hoursOf)).toEqual([4]);
+    await button('+1h').click({ clickCount: 3 });
+    await page.getByText(/^(6h|5h 5\dm)$/).waitFor();
+    expect((await active('extend')).map(hoursOf)).toEqual([6]);
   });
 
   it('silencing a selection again creates each silence once', async () => {

@@ -30,7 +30,7 @@ export function ExtendButton({ silence }: { readonly silence: SilenceView }): Re
       on={{ matcherSets: silence.matcherSets }}
       className="button button-small"
       title={t('extend.title')}
-      onClick={({ detail: clicks }) => clicks <= 1 && extend()}
+      onClick={() => extend()}
     >
       <Icon name="clock" size={14} />
       {t('extend.button')}
