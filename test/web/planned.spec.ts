@@ -3,18 +3,20 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DAY_MS } from '../../src/base/duration.ts';
+import { getJson } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { Hand } from './hand.ts';
 import { SOME_ALERTS, World } from './world.ts';
 
 const inDays = (days: number): string => new Date(Date.now() + days * DAY_MS).toISOString();
+const LOAD_TEST = { startsAt: inDays(0.5), endsAt: inDays(0.6) };
 const FILE = `receivers:
   - name: database
     follow_ups: [{ unless: acknowledged, after: 15m, receiver: on-call }]
 silences:
   - { name: every-day, matchers: [cluster="backup"], time_intervals: [always] }
   - { name: moving-house, matchers: [cluster="old"], starts_at: ${inDays(9)}, ends_at: ${inDays(10)} }
-  - { name: load-test, matchers: [cluster="staging"], starts_at: ${inDays(0.5)}, ends_at: ${inDays(0.6)} }
+  - { name: load-test, matchers: [cluster="staging"], starts_at: ${LOAD_TEST.startsAt}, ends_at: ${LOAD_TEST.endsAt} }
 `;
 
 jest.setTimeout(40_000);
@@ -54,7 +56,7 @@ describe('upcoming events', () => {
     await hand.page.close();
   });
 
-  it('planned silences from the extensions file are listed, and the next can be skipped', async () => {
+  it('planned silences from the extensions file are listed, and the next can be skipped and recreated', async () => {
     const hand = await Hand.open(browser, world, '#/silences');
     const { page } = hand;
     await hand.press(page.getByRole('link', { name: /^Planned 3/ }));
@@ -68,6 +70,13 @@ describe('upcoming events', () => {
     await hand.press(dialog.getByRole('button', { name: 'Skip', exact: true }));
     await row('load-test').getByText('Skipped').waitFor();
     expect(hand.presses).toBe(3);
+    await row('load-test').locator('.planned-times a').click();
+    await page.getByRole('link', { name: 'Recreate' }).click();
+    await page.getByLabel('Created by').fill('ada');
+    await page.getByRole('button', { name: 'Create silence' }).click();
+    await page.getByText('Silence scheduled').waitFor();
+    const pending = world.at('api/ext/v1/silences?state=pending&filter=cluster%3Dstaging');
+    expect(await getJson(pending)).toMatchObject({ page: [LOAD_TEST] });
     await page.close();
   });
 });

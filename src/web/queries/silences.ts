@@ -53,9 +53,10 @@ export function fetchSilences(query: Query, signal?: AbortSignal): Promise<Silen
 /**
  * Planned silences, from the extensions file or the API. Their occurrences also change with time.
  */
-export function usePlannedSilences(): UseQueryResult<PlannedSilencesResponse> {
+export function usePlannedSilences(enabled = true): UseQueryResult<PlannedSilencesResponse> {
   return useQuery({
     queryKey: ['planned'],
+    enabled,
     staleTime: 60_000,
     queryFn: ({ signal }) =>
       getJson<PlannedSilencesResponse>(`${EXT}/silences/planned`, {}, signal),

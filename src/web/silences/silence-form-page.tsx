@@ -1,15 +1,16 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import type { SilenceView } from '../../contract/silences.ts';
 import { withGrant } from '../access/grants.ts';
 import { usePermissions } from '../access/use-permissions.ts';
 import type { HashRoute } from '../base/hash-route.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { useAlert } from '../queries/alerts.ts';
 import { useMe } from '../queries/server.ts';
-import { useSilence } from '../queries/silences.ts';
+import { usePlannedSilences, useSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
-import { draftFromLink, draftFromSilence } from './draft.ts';
+import { type Draft, draftFromLink, draftFromSilence } from './draft.ts';
 import { SilenceForm } from './silence-form.tsx';
 import './silences.css';
 
@@ -23,10 +24,11 @@ export function SilenceFormPage({ route }: { readonly route: HashRoute }): React
   const [attempt, setAttempt] = useState(0);
   const id = route.segments[1] === 'new' ? '' : (route.segments[1] ?? '');
   const silence = useSilence(id);
+  const planned = usePlannedSilences('tocsin/planned' in (silence.data?.annotations ?? {}));
   const fingerprint = route.params.get('alert') ?? '';
   const alert = useAlert(fingerprint, true);
   const isWaiting = (id !== '' && silence.isPending) || (fingerprint !== '' && alert.isPending);
-  if (me.isPending || isWaiting) return <Loading />;
+  if (me.isPending || planned.isLoading || isWaiting) return <Loading />;
   if (silence.error !== null && silence.data === undefined)
     return <Failure error={silence.error} onRetry={() => void silence.refetch()} />;
   if (id !== '' && !silence.data) return <Empty icon="search" title={t('silence.unknown')} />;
@@ -41,10 +43,12 @@ export function SilenceFormPage({ route }: { readonly route: HashRoute }): React
   const createdBy = me.data?.user ?? creator;
   const formId = `${route.segments.join('/')}?${route.params.toString()}`;
   const linked = draftFromLink(route.params, createdBy, labels);
+  const occurrence = planned.data?.planned.flatMap(({ next }) => next).find((one) => one.id === id);
+  const draftOf = (found: SilenceView): Draft => draftFromSilence(found, createdBy, occurrence);
   // The matchers of the user's grant are added visibly; the server never rewrites a silence.
   const start =
     id !== '' && silence.data
-      ? draftFromSilence(silence.data, createdBy)
+      ? draftOf(silence.data)
       : { ...linked, matchers: withGrant(granted, linked.matchers, labels) };
   const isScoped = id === '' && route.params.get('scope') === 'group';
   // A default comment would defeat a rule that asks users for their own.
@@ -56,7 +60,7 @@ export function SilenceFormPage({ route }: { readonly route: HashRoute }): React
       formId={formId}
       start={hasDefaultComment ? { ...start, comment: t('scope.reason') } : start}
       silence={id === '' ? undefined : silence}
-      user={createdBy}
+      draftOf={draftOf}
       hasScopes={isScoped}
       alert={origin}
       from={route.params.get('from') ?? undefined}

@@ -16,7 +16,7 @@ import { type Editor, EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { Time } from '../ui/time.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
 import { ContradictionWarning } from './contradiction-warning.tsx';
-import { draftFromSilence, problemsOf, timesOf, type Draft, type DraftProblem } from './draft.ts';
+import { problemsOf, timesOf, type Draft, type DraftProblem } from './draft.ts';
 import { MachineFields } from './machine-fields.tsx';
 import { Preview } from './preview.tsx';
 import { TextFields } from './text-fields.tsx';
@@ -31,8 +31,7 @@ interface SilenceFormProps {
   readonly start: Draft;
   /** The silence to edit or recreate. */
   readonly silence: UseQueryResult<SilenceView | null> | undefined;
-  /** The creator of a recreated silence. */
-  readonly user: string;
+  readonly draftOf: (silence: SilenceView) => Draft;
   /** Whether to offer scope presets. */
   readonly hasScopes: boolean;
   /** The alert that the user came from. */
@@ -47,12 +46,10 @@ interface SilenceFormProps {
  * not a chip yet.
  */
 export function SilenceForm(props: SilenceFormProps): ReactElement {
-  const { formId, start, silence, user, from, onRestart } = props;
+  const { formId, start, silence, draftOf, from, onRestart } = props;
   const t = useT();
   const select = (found: SilenceView | null): Draft =>
-    found === null
-      ? { ...start, id: undefined, saved: undefined, hasEnded: true }
-      : draftFromSilence(found, user);
+    found === null ? { ...start, id: undefined, saved: undefined, hasEnded: true } : draftOf(found);
   const source = silence && { query: silence, select };
   const editor = useEdit({ opened: start, source, storageId: formId });
   const { values: draft, current, question, forget } = editor;
