@@ -182,7 +182,9 @@ describe("a machine's silences", () => {
 it("keeps a machine's silences within the grant, and saves none if they exceed a limit together", async () => {
   const files = new AccessFiles(`access:
   tokens: [{ name: db, token_file: db.key }]
-  grants: [{ tokens: [db], role: responder, matchers: ['team="db"'] }]`);
+  grants:
+    - { to: ['token:db'], role: responder, matchers: ['team="db"'] }
+    - { to: [anyone], role: sender }`);
   const flags = [...files.flags, '--silences.max-silences=3'];
   const limited = await startServer({ program: tocsinProgram(), config: CONFIG, flags });
   try {
