@@ -95,7 +95,7 @@ module.exports = {
       to: {
         path: '^src/contract/',
         pathNot:
-          '/(answer-scope|audit-actions|call-outcomes|error-page|group-by|listed-sources|paged-backups|person-timeline|recipient-names|review-options|same-origin|severity)\\.ts$',
+          '/(answer-scope|audit-actions|call-outcomes|error-page|group-by|listed-sources|paged-backups|person-timeline|recipient-names|related-silences|review-options|same-origin|severity)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },
