@@ -7,16 +7,19 @@ import { optional, fromNode, readWith, text, transform } from './schema.ts';
 import type { Schema } from './schema.ts';
 import { withScalarType } from './value-type.ts';
 
+/** The unit lets derived names carry it, as in `timeoutMs`. */
+export type DurationSchema = Schema<number> & { readonly unit: 'ms' };
+
 /** A Prometheus duration (`5m`, `1d12h`), in milliseconds. Null is 0. */
-export function promDuration(): Schema<number> {
-  return withScalarType('duration', duration(parsePromDuration));
+export function promDuration(): DurationSchema {
+  return withScalarType('duration', inMs(duration(parsePromDuration)));
 }
 
 /**
  * A Go duration (`1h30m`, `1.5s`), in fractional milliseconds. A bare number is nanoseconds, as in Go's YAML package.
  * Null is 0.
  */
-export function goDuration(): Schema<number> {
+export function goDuration(): DurationSchema {
   const fromText = goDurationText();
   const parser = fromNode((node, report) => {
     if (!(node instanceof Scalar)) return readWith(fromText, node, report);
@@ -24,16 +27,20 @@ export function goDuration(): Schema<number> {
     if (typeof value !== 'number') return readWith(fromText, node, report);
     return fromNanoseconds(BigInt(Math.trunc(value)));
   });
-  return withScalarType('Go duration', parser);
+  return withScalarType('Go duration', inMs(parser));
 }
 
 /** A Go duration that requires a unit. Null is 0. */
-export function goDurationText(): Schema<number> {
-  return withScalarType('Go duration', duration(parseGoDuration));
+export function goDurationText(): DurationSchema {
+  return withScalarType('Go duration', inMs(duration(parseGoDuration)));
 }
 
 function duration(parse: (text: string) => number): Schema<number> {
   return transform(optional(text()), (given) => (given === undefined ? 0 : parse(given)));
+}
+
+function inMs(schema: Schema<number>): DurationSchema {
+  return Object.assign(schema, { unit: 'ms' } as const);
 }
 
 /** An http or https URL, as written. */
