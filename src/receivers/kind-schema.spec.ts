@@ -43,7 +43,7 @@ describe.each<[SendingKind, string, string, GivenSettings]>([
   /** The origins of the secrets that the notifier gets, and of those that the status page prints. */
   function origins(own: GivenSettings, global: GivenSettings): readonly string[] {
     const settings = { ...schema.defaults, ...required, ...own };
-    const printed = schema.inherit?.(settings, {
+    const printed = schema.complete(settings, {
       defaults: { ...RECEIVER_DEFAULTS, ...global } as Inherited['defaults'],
       http: { own: undefined, effective: DEFAULT_HTTP_CONFIG },
     });

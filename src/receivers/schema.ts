@@ -283,9 +283,8 @@ function resolveIntegration(
   });
   const inherited = { defaults, http: { own, effective } };
   const config = schema.resolve(complete, inherited, report);
-  const printed = { ...complete, http_config: effective };
   const sendResolved = (complete['send_resolved'] as boolean | undefined) ?? schema.sendResolved;
-  const all = schema.inherit?.(printed, inherited) ?? printed;
+  const all = schema.complete({ ...complete, http_config: effective }, inherited);
   const shown = schema.hasHttpConfig === false ? undefined : all['http_config'];
   // Safe: the result comes from this type's schema.
   return {

@@ -8,25 +8,11 @@ import {
   secret,
   text,
 } from '../../../base/schema/schema.ts';
-import type { SecretSource } from '../../../http-client/config/secret-source.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
-import { kindSchema } from '../../kind-schema.ts';
+import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
-/** One entry of `dingtalk_configs`. The title, message and lists are templates. Exactly one of token and URL is set. */
-export interface DingtalkConfig {
-  readonly http: HttpConfig;
-  readonly accessToken: SecretSource;
-  readonly webhookUrl: SecretSource;
-  /** The signing secret, if the robot requires signatures. */
-  readonly secret: SecretSource;
-  readonly messageType: 'text' | 'markdown';
-  readonly title: string;
-  readonly message: string;
-  readonly atMobiles: readonly string[];
-  readonly atUserIds: readonly string[];
-  readonly atAll: boolean;
-}
+/** Exactly one of `accessToken` and `webhookUrl` is set. */
+export type DingtalkConfig = ResolvedConfig<typeof dingtalkSchema>;
 
 const ADDRESS_KEYS = ['access_token', 'access_token_file', 'webhook_url', 'webhook_url_file'];
 
@@ -65,16 +51,20 @@ export const dingtalkSchema = kindSchema({
     atMostOne(given, ADDRESS_KEYS, '', report);
     atMostOne(given, ['secret', 'secret_file'], '', report);
   },
-  resolve: (settings, { http }): DingtalkConfig => ({
-    http: http.effective,
-    accessToken: { value: settings.access_token, file: settings.access_token_file },
-    webhookUrl: { value: settings.webhook_url, file: settings.webhook_url_file },
-    secret: { value: settings.secret, file: settings.secret_file },
-    messageType: settings.message_type,
-    title: settings.title,
-    message: settings.message,
-    atMobiles: settings.at_mobiles ?? [],
-    atUserIds: settings.at_user_ids ?? [],
-    atAll: settings.at_all ?? false,
+  resolve: ({
+    http,
+    accessToken,
+    accessTokenFile,
+    webhookUrl,
+    webhookUrlFile,
+    secret,
+    secretFile,
+    ...rest
+  }) => ({
+    http,
+    accessToken: { value: accessToken, file: accessTokenFile },
+    webhookUrl: { value: webhookUrl, file: webhookUrlFile },
+    secret: { value: secret, file: secretFile },
+    ...rest,
   }),
 });

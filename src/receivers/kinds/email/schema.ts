@@ -82,18 +82,18 @@ export const emailSchema = kindSchema({
     if (!hasAny(given, 'to')) report('missing to address in email config');
     checkHeaders(given, report);
   },
-  resolve: (settings, { defaults }, report): PrintableEmailConfig => {
-    const complete = completed(settings, defaults);
+  resolve: (values, { own, defaults, report }): PrintableEmailConfig => {
+    const complete = completed(own, defaults);
     if (complete.smarthost === undefined) report('no global SMTP smarthost set');
     if (complete.from === undefined) report('no global SMTP from set');
     const { to = '', from = '', threading } = complete;
     return {
-      smtp: smtpOf(complete, !hasOwnCredentials(settings)),
+      smtp: smtpOf(complete, !hasOwnCredentials(own)),
       to,
       from,
       headers: complete.headers,
-      html: complete.html ?? '',
-      text: complete.text ?? '',
+      html: values.html,
+      text: values.text,
       threading: threading?.enabled === true ? threadingOf(threading) : undefined,
       complete,
     };

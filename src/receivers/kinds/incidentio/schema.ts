@@ -4,20 +4,9 @@ import { nonEmptyText, integer, map, secret, text } from '../../../base/schema/s
 import type { Secret } from '../../../base/secret.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { atMostOne } from '../../../http-client/config/rules.ts';
-import { hasAny, kindSchema } from '../../kind-schema.ts';
+import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
-export interface IncidentioConfig {
-  /** Includes the alert source token, if configured. */
-  readonly http: HttpConfig;
-  readonly url: string | undefined;
-  readonly urlFile: string | undefined;
-  /** Further alerts are omitted; 0 means no limit. */
-  readonly maxAlerts: number;
-  /** 0 disables the timeout. */
-  readonly timeoutMs: number;
-  /** The values are templates. */
-  readonly metadata: Readonly<Record<string, string>>;
-}
+export type IncidentioConfig = ResolvedConfig<typeof incidentioSchema>;
 
 export const incidentioSchema = kindSchema({
   sendResolved: true,
@@ -31,14 +20,6 @@ export const incidentioSchema = kindSchema({
     metadata: map(text()),
   }),
   defaults: {},
-  alwaysPrinted: ['url_file', 'max_alerts', 'timeout'],
-  inherit: (settings) => ({
-    ...settings,
-    url: settings.url ?? null,
-    url_file: settings.url_file ?? '',
-    max_alerts: settings.max_alerts ?? 0,
-    timeout: settings.timeout ?? 0,
-  }),
   check: (given, report) => {
     if (!hasAny(given, 'url', 'url_file')) report('one of url or url_file must be configured');
     atMostOne(given, ['url', 'url_file'], '', report);
@@ -56,13 +37,16 @@ export const incidentioSchema = kindSchema({
       );
     }
   },
-  resolve: (settings, { http }): IncidentioConfig => ({
-    http: authorized(http.effective, settings.alert_source_token, settings.alert_source_token_file),
-    url: settings.url,
-    urlFile: settings.url_file,
-    maxAlerts: settings.max_alerts ?? 0,
-    timeoutMs: settings.timeout ?? 0,
-    metadata: settings.metadata ?? {},
+  alwaysPrinted: ['url_file', 'max_alerts', 'timeout'],
+  print: (settings) => ({
+    url: settings.url ?? null,
+    url_file: settings.url_file ?? '',
+    max_alerts: settings.max_alerts ?? 0,
+    timeout: settings.timeout ?? 0,
+  }),
+  resolve: ({ alertSourceToken, alertSourceTokenFile, ...rest }) => ({
+    ...rest,
+    http: authorized(rest.http, alertSourceToken, alertSourceTokenFile),
   }),
 });
 

@@ -4,7 +4,6 @@ import { Scalar } from '../../../base/schema/scalar.ts';
 import {
   anything,
   bool,
-  nonEmptyText,
   list,
   map,
   object,
@@ -15,32 +14,13 @@ import {
 } from '../../../base/schema/schema.ts';
 import type { Schema } from '../../../base/schema/schema.ts';
 import { withType } from '../../../base/schema/value-type.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import { hasAny, kindSchema } from '../../kind-schema.ts';
+import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { sortedKeys } from '../../sorted-keys.ts';
 
-/** One entry of `jira_configs`. `project`, `issueType`, `labels`, `priority` and strings in `fields` are templates. */
-export interface JiraConfig {
-  readonly http: HttpConfig;
-  readonly apiUrl: string;
-  readonly apiType: 'auto' | 'cloud' | 'datacenter';
-  readonly project: string;
-  readonly issueType: string;
-  readonly summary: JiraField;
-  readonly description: JiraField;
-  readonly labels: readonly string[];
-  readonly priority: string;
-  /** Empty if unset, as are the next two. */
-  readonly reopenTransition: string;
-  readonly resolveTransition: string;
-  readonly wontFixResolution: string;
-  readonly reopenDurationMs: number;
-  /** Arbitrary values, keyed by Jira field name. */
-  readonly fields: Readonly<Record<string, unknown>>;
-}
+export type JiraConfig = ResolvedConfig<typeof jiraSchema>;
 
 /** A field that is set on creation and, unless disabled, on every update. */
-export interface JiraField {
+interface JiraField {
   readonly template: string;
   readonly enableUpdate: boolean;
 }
@@ -73,6 +53,7 @@ function printedField(given: string | GivenField | undefined, defaultTemplate: s
   return { template: given?.template ?? defaultTemplate, enable_update: given?.enable_update };
 }
 
+const API_TYPES = ['auto', 'cloud', 'datacenter'] as const;
 const SUMMARY = '{{ template "jira.default.summary" . }}';
 const DESCRIPTION = '{{ template "jira.default.description" . }}';
 
@@ -81,12 +62,12 @@ export const jiraSchema = kindSchema({
   shape: () => ({
     api_url: url(),
     api_type: text(),
-    project: nonEmptyText(),
+    project: text(),
     summary: field(),
     description: field(),
     labels: list(text()),
     priority: text(),
-    issue_type: nonEmptyText(),
+    issue_type: text(),
     reopen_transition: text(),
     resolve_transition: text(),
     wont_fix_resolution: text(),
@@ -97,41 +78,30 @@ export const jiraSchema = kindSchema({
     api_type: 'auto',
     priority: '{{ template "jira.default.priority" . }}',
   },
-  inherit: (settings, { defaults }) => ({
-    ...settings,
-    api_url: settings.api_url ?? defaults.jira_api_url,
+  check: (given, report) => {
+    if (!hasAny(given, 'project')) report('missing project in jira_config');
+    if (!hasAny(given, 'issue_type')) report('missing issue_type in jira_config');
+    if (!API_TYPES.some((type) => type === (given.api_type ?? 'auto'))) {
+      const message = 'unknown api_type on jira_config, must be auto, cloud or datacenter';
+      report(message, { path: ['api_type'] });
+    }
+  },
+  inherit: { api_url: 'jira_api_url' },
+  required: { api_url: 'no global Jira Cloud URL set' },
+  print: (settings) => ({
     summary: printedField(settings.summary, SUMMARY),
     description: printedField(settings.description, DESCRIPTION),
     reopen_duration: settings.reopen_duration ? formatPromDuration(settings.reopen_duration) : '',
     fields: sortedKeys(settings.fields),
   }),
-  check: (given, report) => {
-    if (!hasAny(given, 'project')) report('missing project in jira_config');
-    if (!hasAny(given, 'issue_type')) report('missing issue_type in jira_config');
-    if (!['auto', 'cloud', 'datacenter'].includes(given.api_type ?? 'auto')) {
-      const message = 'unknown api_type on jira_config, must be auto, cloud or datacenter';
-      report(message, { path: ['api_type'] });
-    }
-  },
-  resolve: (settings, { defaults, http }, report): JiraConfig => {
-    const apiUrl = settings.api_url ?? defaults.jira_api_url;
-    if (apiUrl === undefined) report('no global Jira Cloud URL set');
-    const type = settings.api_type;
-    return {
-      http: http.effective,
-      apiUrl: apiUrl ?? '',
-      apiType: type === 'cloud' || type === 'datacenter' ? type : 'auto',
-      project: settings.project ?? '',
-      issueType: settings.issue_type ?? '',
-      summary: fieldOf(settings.summary, SUMMARY),
-      description: fieldOf(settings.description, DESCRIPTION),
-      labels: settings.labels ?? [],
-      priority: settings.priority,
-      reopenTransition: settings.reopen_transition ?? '',
-      resolveTransition: settings.resolve_transition ?? '',
-      wontFixResolution: settings.wont_fix_resolution ?? '',
-      reopenDurationMs: settings.reopen_duration ?? 0,
-      fields: settings.fields ?? {},
-    };
-  },
+  resolve: ({ http, apiUrl, apiType, project, issueType, ...rest }, { own }) => ({
+    http,
+    apiUrl,
+    apiType: API_TYPES.find((type) => type === apiType) ?? 'auto',
+    project,
+    issueType,
+    ...rest,
+    summary: fieldOf(own.summary, SUMMARY),
+    description: fieldOf(own.description, DESCRIPTION),
+  }),
 });

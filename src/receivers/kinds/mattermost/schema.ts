@@ -10,9 +10,7 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import { atMostOne } from '../../../http-client/config/rules.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import { type GivenSettings, hasAny, kindSchema } from '../../kind-schema.ts';
-import type { WebhookAddress } from '../../http/webhook-url.ts';
+import { type GivenSettings, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 const fieldShape = () => ({
   title: nonEmptyText(),
@@ -71,10 +69,7 @@ function withoutEmpty(given: GivenSettings): GivenSettings {
   );
 }
 
-export interface MattermostConfig extends WebhookAddress {
-  readonly http: HttpConfig;
-  readonly message: MattermostMessage;
-}
+export type MattermostConfig = ResolvedConfig<typeof mattermostSchema>;
 
 export const mattermostSchema = kindSchema({
   sendResolved: true,
@@ -92,25 +87,17 @@ export const mattermostSchema = kindSchema({
     fallback: '{{ template "mattermost.default.fallback" . }}',
   },
   check: (given, report) => atMostOne(given, ['webhook_url', 'webhook_url_file'], '', report),
-  inherit: (settings, { defaults }) => {
-    const { attachments, props, priority } = settings;
-    const printed = {
-      ...settings,
-      attachments: attachments?.map((each) => each && withoutEmpty(each)),
-      props: props && withoutEmpty(props),
-      priority: priority && withoutEmpty(priority),
-    };
-    if (hasAny(settings, 'webhook_url', 'webhook_url_file')) return printed;
-    const { mattermost_webhook_url: webhook_url, mattermost_webhook_url_file } = defaults;
-    return { ...printed, webhook_url, webhook_url_file: mattermost_webhook_url_file };
-  },
-  resolve: (settings, { defaults, http }, report): MattermostConfig => {
-    const isOwn = hasAny(settings, 'webhook_url', 'webhook_url_file');
-    const webhookUrl = isOwn ? settings.webhook_url : defaults.mattermost_webhook_url;
-    const webhookUrlFile = isOwn ? settings.webhook_url_file : defaults.mattermost_webhook_url_file;
-    if (webhookUrl === undefined && webhookUrlFile === undefined) {
-      report('missing webhook_url or webhook_url_file on mattermost_config');
-    }
-    return { http: http.effective, webhookUrl, webhookUrlFile, message: settings };
-  },
+  inherit: { webhook_url: 'mattermost_webhook_url' },
+  required: { webhook_url: 'missing webhook_url or webhook_url_file on mattermost_config' },
+  print: ({ attachments, props, priority }) => ({
+    attachments: attachments?.map((each) => each && withoutEmpty(each)),
+    props: props && withoutEmpty(props),
+    priority: priority && withoutEmpty(priority),
+  }),
+  resolve: ({ http, webhookUrl, webhookUrlFile }, { own }) => ({
+    http,
+    webhookUrl,
+    webhookUrlFile,
+    message: own,
+  }),
 });

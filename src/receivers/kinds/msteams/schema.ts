@@ -1,16 +1,9 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { nonEmptyText, text } from '../../../base/schema/schema.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import { kindSchema } from '../../kind-schema.ts';
-import { needsWebhookUrl, type WebhookAddress } from '../../http/webhook-url.ts';
+import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
+import { needsWebhookUrl } from '../../http/webhook-url.ts';
 
-/** One entry of `msteams_configs`. Strings are templates. */
-export interface MsteamsConfig extends WebhookAddress {
-  readonly http: HttpConfig;
-  readonly title: string;
-  readonly summary: string;
-  readonly text: string;
-}
+export type MsteamsConfig = ResolvedConfig<typeof msteamsSchema>;
 
 export const msteamsSchema = kindSchema({
   sendResolved: true,
@@ -27,12 +20,4 @@ export const msteamsSchema = kindSchema({
     text: '{{ template "msteams.default.text" . }}',
   },
   check: needsWebhookUrl,
-  resolve: (settings, { http }): MsteamsConfig => ({
-    http: http.effective,
-    webhookUrl: settings.webhook_url,
-    webhookUrlFile: settings.webhook_url_file,
-    title: settings.title,
-    summary: settings.summary,
-    text: settings.text,
-  }),
 });

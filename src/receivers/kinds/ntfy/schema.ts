@@ -1,33 +1,19 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { list, nonEmptyText, type Report, secret, text } from '../../../base/schema/schema.ts';
-import type { Secret } from '../../../base/secret.ts';
 import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SecretSource } from '../../../http-client/config/secret-source.ts';
-import { kindSchema } from '../../kind-schema.ts';
+import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { parsePriority } from './priority.ts';
 import { INVALID_TOPIC, isValidTopic, TOPIC_IN_URL, withoutTopic } from './topic.ts';
 
-/** One entry of `ntfy_configs`. The topic and all strings are templates. A token is stored in `http`. */
-export interface NtfyConfig {
-  readonly http: HttpConfig;
-  readonly url: Secret | undefined;
-  /** Secret, because knowing the name is enough to subscribe to an unprotected topic. */
-  readonly topic: SecretSource;
-  readonly title: string;
-  readonly message: string;
-  /** Empty derives the priority from the severity. */
-  readonly priority: string;
-  /** Undefined derives a tag from the severity. */
-  readonly tags: readonly string[] | undefined;
-  /** Empty opens the alerts in the web UI. */
-  readonly clickUrl: string;
-}
+export type NtfyConfig = ResolvedConfig<typeof ntfySchema>;
 
 export const ntfySchema = kindSchema({
   sendResolved: true,
   shape: () => ({
     url: secretUrl(),
+    // Knowing the name is enough to subscribe to an unprotected topic.
     topic: secret(),
     topic_file: nonEmptyText(),
     token: secret(),
@@ -55,15 +41,13 @@ export const ntfySchema = kindSchema({
       report(message, { path: ['priority'] });
     }
   },
-  resolve: (settings, { http }, report): NtfyConfig => ({
-    http: withToken(http.effective, { value: settings.token, file: settings.token_file }, report),
-    url: settings.url,
-    topic: { value: settings.topic, file: settings.topic_file },
-    title: settings.title,
-    message: settings.message,
-    priority: settings.priority ?? '',
-    tags: settings.tags,
-    clickUrl: settings.click_url ?? '',
+  resolve: ({ http, url, topic, topicFile, token, tokenFile, ...rest }, { own, report }) => ({
+    http: withToken(http, { value: token, file: tokenFile }, report),
+    url,
+    topic: { value: topic, file: topicFile },
+    ...rest,
+    /** Undefined derives a tag from the severity. */
+    tags: own.tags,
   }),
 });
 

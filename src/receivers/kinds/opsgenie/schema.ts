@@ -9,33 +9,12 @@ import {
   text,
   transform,
 } from '../../../base/schema/schema.ts';
-import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { atMostOne } from '../../../http-client/config/rules.ts';
-import { inheritSecret, kindSchema } from '../../kind-schema.ts';
+import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { filledTexts, sortedKeys } from '../../sorted-keys.ts';
 import { withSlash } from '../../../http-client/url-parts.ts';
 
-/** One entry of `opsgenie_configs`. All strings except the URL are templates. */
-export interface OpsgenieConfig {
-  readonly http: HttpConfig;
-  readonly apiKey: Secret | undefined;
-  readonly apiKeyFile: string | undefined;
-  /** Ends with a slash. */
-  readonly apiUrl: string;
-  readonly message: string;
-  readonly description: string;
-  readonly source: string;
-  readonly details: Readonly<Record<string, string>>;
-  readonly entity: string;
-  readonly responders: readonly OpsgenieResponder[];
-  readonly actions: string;
-  readonly tags: string;
-  readonly note: string;
-  readonly priority: string;
-  /** Whether to update the message and description of an existing alert. */
-  readonly updateAlerts: boolean;
-}
+export type OpsgenieConfig = ResolvedConfig<typeof opsgenieSchema>;
 
 export interface OpsgenieResponder {
   readonly id: string;
@@ -90,47 +69,15 @@ export const opsgenieSchema = kindSchema({
     description: '{{ template "opsgenie.default.description" . }}',
     source: '{{ template "opsgenie.default.source" . }}',
   },
-  inherit: (settings, { defaults }) => {
-    const [apiKey, apiKeyFile] = inheritSecret(
-      [settings.api_key, settings.api_key_file],
-      [defaults.opsgenie_api_key, defaults.opsgenie_api_key_file],
-    );
-    return {
-      ...settings,
-      api_key: apiKey,
-      api_key_file: apiKeyFile,
-      api_url: withSlash(settings.api_url ?? defaults.opsgenie_api_url ?? ''),
-      details: sortedKeys(settings.details),
-      responders: settings.responders?.map((each) => filledTexts({ ...each })),
-    };
-  },
   check: (given, report) => atMostOne(given, ['api_key', 'api_key_file'], '', report),
-  resolve: (settings, { defaults, http }, report): OpsgenieConfig => {
-    const apiUrl = settings.api_url ?? defaults.opsgenie_api_url;
-    if (apiUrl === undefined) report('no global OpsGenie URL set');
-    const [apiKey, apiKeyFile] = inheritSecret(
-      [settings.api_key, settings.api_key_file],
-      [defaults.opsgenie_api_key, defaults.opsgenie_api_key_file],
-    );
-    if (apiKey === undefined && apiKeyFile === undefined) {
-      report('no global OpsGenie API Key set either inline or in a file');
-    }
-    return {
-      http: http.effective,
-      apiKey,
-      apiKeyFile,
-      apiUrl: withSlash(apiUrl ?? ''),
-      message: settings.message,
-      description: settings.description,
-      source: settings.source,
-      details: settings.details ?? {},
-      entity: settings.entity ?? '',
-      responders: settings.responders ?? [],
-      actions: settings.actions ?? '',
-      tags: settings.tags ?? '',
-      note: settings.note ?? '',
-      priority: settings.priority ?? '',
-      updateAlerts: settings.update_alerts ?? false,
-    };
+  inherit: { api_key: 'opsgenie_api_key', api_url: 'opsgenie_api_url' },
+  required: {
+    api_url: 'no global OpsGenie URL set',
+    api_key: 'no global OpsGenie API Key set either inline or in a file',
   },
+  normalize: ({ api_url = '' }) => ({ api_url: withSlash(api_url) }),
+  print: ({ details, responders }) => ({
+    details: sortedKeys(details),
+    responders: responders?.map((each) => filledTexts({ ...each })),
+  }),
 });

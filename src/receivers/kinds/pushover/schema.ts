@@ -1,32 +1,10 @@
 import { formatGoDuration, MINUTE_MS } from '../../../base/duration.ts';
 import { goDurationText } from '../../../base/schema/formats.ts';
 import { bool, nonEmptyText, secret, text } from '../../../base/schema/schema.ts';
-import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { atMostOne } from '../../../http-client/config/rules.ts';
-import { hasAny, kindSchema } from '../../kind-schema.ts';
+import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
-/** One entry of `pushover_configs`. All strings are templates. */
-export interface PushoverConfig {
-  readonly http: HttpConfig;
-  readonly userKey: Secret | undefined;
-  readonly userKeyFile: string | undefined;
-  readonly token: Secret | undefined;
-  readonly tokenFile: string | undefined;
-  readonly title: string;
-  readonly message: string;
-  readonly url: string;
-  readonly urlTitle: string;
-  readonly device: string;
-  readonly sound: string;
-  readonly priority: string;
-  readonly retryMs: number;
-  readonly expireMs: number;
-  /** 0 means no expiry. */
-  readonly ttlMs: number;
-  readonly html: boolean;
-  readonly monospace: boolean;
-}
+export type PushoverConfig = ResolvedConfig<typeof pushoverSchema>;
 
 export const pushoverSchema = kindSchema({
   sendResolved: true,
@@ -56,12 +34,6 @@ export const pushoverSchema = kindSchema({
     retry: MINUTE_MS,
     expire: 60 * MINUTE_MS,
   },
-  inherit: (settings) => ({
-    ...settings,
-    retry: durationText(settings.retry),
-    expire: durationText(settings.expire),
-    ttl: durationText(settings.ttl ?? 0),
-  }),
   check: (given, report) => {
     for (const key of ['user_key', 'token']) {
       if (!hasAny(given, key, `${key}_file`)) {
@@ -73,24 +45,10 @@ export const pushoverSchema = kindSchema({
       report('at most one of monospace & html must be configured', { code: 'exclusive' });
     }
   },
-  resolve: (settings, { http }): PushoverConfig => ({
-    http: http.effective,
-    userKey: settings.user_key,
-    userKeyFile: settings.user_key_file,
-    token: settings.token,
-    tokenFile: settings.token_file,
-    title: settings.title,
-    message: settings.message,
-    url: settings.url,
-    urlTitle: settings.url_title ?? '',
-    device: settings.device ?? '',
-    sound: settings.sound ?? '',
-    priority: settings.priority,
-    retryMs: settings.retry,
-    expireMs: settings.expire,
-    ttlMs: settings.ttl ?? 0,
-    html: settings.html ?? false,
-    monospace: settings.monospace ?? false,
+  print: (settings) => ({
+    retry: durationText(settings.retry),
+    expire: durationText(settings.expire),
+    ttl: durationText(settings.ttl ?? 0),
   }),
 });
 

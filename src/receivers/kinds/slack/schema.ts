@@ -14,7 +14,13 @@ import {
 import { Secret } from '../../../base/secret.ts';
 import { atMostOne } from '../../../http-client/config/rules.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import { type GivenSettings, hasAny, type Inherited, kindSchema } from '../../kind-schema.ts';
+import {
+  type GivenSettings,
+  hasAny,
+  type Inherited,
+  kindSchema,
+  type ResolvedConfig,
+} from '../../kind-schema.ts';
 
 const field = () =>
   transform(
@@ -98,20 +104,8 @@ export type SlackMessage = Omit<
 >;
 export type SlackAction = NonNullable<NonNullable<Settings['actions']>[number]>;
 
-/** One entry of `slack_configs`. An app token is stored as the authorization in `http`. */
-export interface SlackConfig {
-  readonly http: HttpConfig;
-  readonly apiUrl: Secret | undefined;
-  /** Read and trimmed for every notification. */
-  readonly apiUrlFile: string | undefined;
-  readonly message: SlackMessage;
-  /** Whether later notifications update the group's message. Requires an API that returns the message ID. */
-  readonly updateMessage: boolean;
-  /** Whether later notifications are replies to the group's message. Requires the same API. */
-  readonly postUpdatesToThread: boolean;
-  /** Per-attempt timeout; 0 disables it. */
-  readonly timeoutMs: number;
-}
+/** An app token is stored as the authorization in `http`. */
+export type SlackConfig = ResolvedConfig<typeof slackSchema>;
 
 /** The endpoint that returns message IDs; incoming webhooks do not. */
 const POST_URL = 'https://slack.com/api/chat.postMessage';
@@ -146,11 +140,10 @@ export const slackSchema = kindSchema({
     'post_updates_to_thread',
     'timeout',
   ],
-  inherit: (settings, inherited) => {
+  print: (settings, inherited) => {
     const { http, apiUrl, apiUrlFile } = addressOf(settings, inherited, () => undefined);
     const { token, tokenFile } = tokenOf(settings, inherited);
     return {
-      ...settings,
       http_config: http,
       api_url: apiUrl,
       api_url_file: apiUrlFile,
@@ -164,12 +157,12 @@ export const slackSchema = kindSchema({
       ),
     };
   },
-  resolve: (settings, inherited, report): SlackConfig => ({
-    ...addressOf(settings, inherited, report),
-    message: settings,
-    updateMessage: settings.update_message,
-    postUpdatesToThread: settings.post_updates_to_thread,
-    timeoutMs: settings.timeout,
+  resolve: ({ updateMessage, postUpdatesToThread, timeoutMs }, { own, report, ...inherited }) => ({
+    ...addressOf(own, inherited, report),
+    message: own,
+    updateMessage,
+    postUpdatesToThread,
+    timeoutMs,
   }),
 });
 
@@ -194,7 +187,11 @@ function checkMessageIds(settings: Settings, apiUrl: Secret | undefined, report:
   }
 }
 
-type Address = Pick<SlackConfig, 'http' | 'apiUrl' | 'apiUrlFile'>;
+interface Address {
+  readonly http: HttpConfig;
+  readonly apiUrl: Secret | undefined;
+  readonly apiUrlFile: string | undefined;
+}
 
 /** An app token takes precedence over any webhook URL, and uses the app URL. */
 function addressOf(settings: Settings, inherited: Inherited, report: Report): Address {

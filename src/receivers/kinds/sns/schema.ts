@@ -8,37 +8,13 @@ import {
   text,
   transform,
 } from '../../../base/schema/schema.ts';
-import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import { hasAny, kindSchema } from '../../kind-schema.ts';
+import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { sortedKeys } from '../../sorted-keys.ts';
 
-/** One entry of `sns_configs`. Strings are templates. */
-export interface SnsConfig {
-  readonly http: HttpConfig;
-  /** If empty, the regional endpoint is used. */
-  readonly apiUrl: string;
-  readonly sigv4: SigV4Config;
-  readonly topicArn: string | undefined;
-  readonly phoneNumber: string | undefined;
-  readonly targetArn: string | undefined;
-  readonly subject: string;
-  readonly message: string;
-  readonly attributes: Readonly<Record<string, string>>;
-}
+export type SnsConfig = ResolvedConfig<typeof snsSchema>;
 
 /** Signing settings. Unset values come from the environment and the AWS configuration files. */
-export interface SigV4Config {
-  readonly region: string;
-  /** Both keys are present, or neither. */
-  readonly accessKey: string | undefined;
-  readonly secretKey: Secret | undefined;
-  readonly profile: string;
-  readonly roleArn: string | undefined;
-  readonly externalId: string | undefined;
-  readonly sessionName: string | undefined;
-  readonly tags: Readonly<Record<string, string>> | undefined;
-}
+export type SigV4Config = SnsConfig['sigv4'];
 
 /** Source: the reference of `AssumeRole` in AWS STS. Alertmanager counts the lengths of tags in bytes. */
 const SESSION_NAME = /^[\w+=,.@-]{2,64}$/;
@@ -112,11 +88,6 @@ export const snsSchema = kindSchema({
     subject: '{{ template "sns.default.subject" . }}',
     message: '{{ template "sns.default.message" . }}',
   },
-  inherit: (settings) => ({
-    ...settings,
-    sigv4: settings.sigv4 ?? {},
-    attributes: sortedKeys(settings.attributes),
-  }),
   check: (given, report) => {
     // Alertmanager's check accepts exactly one of the three, or all three.
     const count = ['target_arn', 'topic_arn', 'phone_number'].filter((key) => hasAny(given, key));
@@ -124,24 +95,23 @@ export const snsSchema = kindSchema({
       report('must provide either a Target ARN, Topic ARN, or Phone Number for SNS config');
     }
   },
-  resolve: (settings, { http }): SnsConfig => ({
-    http: http.effective,
-    apiUrl: settings.api_url ?? '',
-    sigv4: {
-      region: settings.sigv4?.region ?? '',
-      accessKey: settings.sigv4?.access_key,
-      secretKey: settings.sigv4?.secret_key,
-      profile: settings.sigv4?.profile ?? '',
-      roleArn: settings.sigv4?.role_arn,
-      externalId: settings.sigv4?.external_id,
-      sessionName: settings.sigv4?.session_name,
-      tags: settings.sigv4?.tags,
-    },
-    topicArn: settings.topic_arn,
-    phoneNumber: settings.phone_number,
-    targetArn: settings.target_arn,
-    subject: settings.subject,
-    message: settings.message,
-    attributes: settings.attributes ?? {},
+  print: (settings) => ({
+    sigv4: settings.sigv4 ?? {},
+    attributes: sortedKeys(settings.attributes),
   }),
+  // The keys that are omitted here are accepted for compatibility, and only printed.
+  resolve: ({ useAwsHttpClient: _, ...values }) => {
+    const given = values.sigv4;
+    const signing = {
+      region: given?.region ?? '',
+      accessKey: given?.access_key,
+      secretKey: given?.secret_key,
+      profile: given?.profile ?? '',
+      roleArn: given?.role_arn,
+      externalId: given?.external_id,
+      sessionName: given?.session_name,
+      tags: given?.tags,
+    };
+    return { ...values, sigv4: signing };
+  },
 });

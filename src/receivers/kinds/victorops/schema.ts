@@ -1,27 +1,12 @@
 import { url } from '../../../base/schema/formats.ts';
 import { nonEmptyText, map, secret, text } from '../../../base/schema/schema.ts';
 import type { Report } from '../../../base/schema/schema.ts';
-import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { atMostOne } from '../../../http-client/config/rules.ts';
-import { hasAny, inheritSecret, kindSchema } from '../../kind-schema.ts';
+import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { sortedKeys } from '../../sorted-keys.ts';
 import { withSlash } from '../../../http-client/url-parts.ts';
 
-/** One entry of `victorops_configs`. All strings except the URL and key are templates. */
-export interface VictoropsConfig {
-  readonly http: HttpConfig;
-  readonly apiKey: Secret | undefined;
-  readonly apiKeyFile: string | undefined;
-  /** Ends with a slash. */
-  readonly apiUrl: string;
-  readonly routingKey: string;
-  readonly messageType: string;
-  readonly stateMessage: string;
-  readonly entityDisplayName: string;
-  readonly monitoringTool: string;
-  readonly customFields: Readonly<Record<string, string>>;
-}
+export type VictoropsConfig = ResolvedConfig<typeof victoropsSchema>;
 
 /** Reserved field names. */
 const FIXED_FIELDS = [
@@ -40,7 +25,7 @@ export const victoropsSchema = kindSchema({
     api_key: secret(),
     api_key_file: nonEmptyText(),
     api_url: url(),
-    routing_key: nonEmptyText(),
+    routing_key: text(),
     message_type: text(),
     state_message: text(),
     entity_display_name: text(),
@@ -53,48 +38,16 @@ export const victoropsSchema = kindSchema({
     entity_display_name: '{{ template "victorops.default.entity_display_name" . }}',
     monitoring_tool: '{{ template "victorops.default.monitoring_tool" . }}',
   },
-  alwaysPrinted: ['message_type', 'state_message', 'entity_display_name', 'monitoring_tool'],
-  inherit: (settings, { defaults }) => {
-    const [apiKey, apiKeyFile] = inheritSecret(
-      [settings.api_key, settings.api_key_file],
-      [defaults.victorops_api_key, defaults.victorops_api_key_file],
-    );
-    return {
-      ...settings,
-      api_key: apiKey,
-      api_key_file: apiKeyFile,
-      api_url: withSlash(settings.api_url ?? defaults.victorops_api_url ?? ''),
-      custom_fields: sortedKeys(settings.custom_fields),
-    };
-  },
   check: (given, report) => {
     if (!hasAny(given, 'routing_key')) report('missing Routing key in VictorOps config');
     atMostOne(given, ['api_key', 'api_key_file'], '', report);
     checkCustomFields(given.custom_fields ?? {}, report);
   },
-  resolve: (settings, { defaults, http }, report): VictoropsConfig => {
-    const apiUrl = settings.api_url ?? defaults.victorops_api_url;
-    if (apiUrl === undefined) report('no global VictorOps URL set');
-    const [apiKey, apiKeyFile] = inheritSecret(
-      [settings.api_key, settings.api_key_file],
-      [defaults.victorops_api_key, defaults.victorops_api_key_file],
-    );
-    if (apiKey === undefined && apiKeyFile === undefined) {
-      report('no global VictorOps API Key set');
-    }
-    return {
-      http: http.effective,
-      apiKey,
-      apiKeyFile,
-      apiUrl: withSlash(apiUrl ?? ''),
-      routingKey: settings.routing_key ?? '',
-      messageType: settings.message_type,
-      stateMessage: settings.state_message,
-      entityDisplayName: settings.entity_display_name,
-      monitoringTool: settings.monitoring_tool,
-      customFields: settings.custom_fields ?? {},
-    };
-  },
+  alwaysPrinted: ['message_type', 'state_message', 'entity_display_name', 'monitoring_tool'],
+  inherit: { api_key: 'victorops_api_key', api_url: 'victorops_api_url' },
+  required: { api_url: 'no global VictorOps URL set', api_key: 'no global VictorOps API Key set' },
+  normalize: ({ api_url = '' }) => ({ api_url: withSlash(api_url) }),
+  print: ({ custom_fields }) => ({ custom_fields: sortedKeys(custom_fields) }),
 });
 
 function checkCustomFields(fields: Readonly<Record<string, string>>, report: Report): void {

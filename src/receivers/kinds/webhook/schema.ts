@@ -9,40 +9,29 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import type { Schema } from '../../../base/schema/schema.ts';
-import type { Secret } from '../../../base/secret.ts';
 import { httpConfig } from '../../../http-client/config/http-config-schema.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { type ConfigValues, valuesConverter } from '../../config-values.ts';
 
-/** One entry of `webhook_configs`. Exactly one of `url` and `urlFile` is present. */
-export interface WebhookConfig {
-  readonly sendResolved: boolean;
-  readonly http: HttpConfig;
-  /** A template. */
-  readonly url?: Secret;
-  /** Contains a template; read and trimmed for every notification. Relative to the working directory. */
-  readonly urlFile?: string;
-  /** Further alerts are omitted and counted in `truncatedAlerts`; 0 means no limit. */
-  readonly maxAlerts: number;
-  /** Per-attempt timeout; 0 disables it. */
-  readonly timeoutMs: number;
-  /** A custom body: arbitrary YAML as JSON values. Strings are templates. */
-  readonly payload?: unknown;
-}
+const shape = () => ({
+  url: secretTemplateUrl(),
+  url_file: nonEmptyText(),
+  max_alerts: integer({ kind: 'uint64' }),
+  timeout: goDuration(),
+  payload: anything(),
+});
 
 /** A webhook entry before inheritance. */
-export type GivenWebhook = Omit<WebhookConfig, 'http'> & { readonly http: HttpConfig | undefined };
+export type GivenWebhook = ReturnType<typeof webhookOf>;
+
+/** Exactly one of `url` and `urlFile` is present. Both give a template; the file is relative to the working directory. */
+export type WebhookConfig = Readonly<GivenWebhook & { http: HttpConfig }>;
 
 export function webhookConfig(): Schema<GivenWebhook | undefined> {
-  const fields = object({
-    send_resolved: bool(),
-    http_config: httpConfig(),
-    url: secretTemplateUrl(),
-    url_file: nonEmptyText(),
-    max_alerts: integer({ kind: 'uint64' }),
-    timeout: goDuration(),
-    payload: anything(),
-  });
-  return transform(fields, (given, report): GivenWebhook | undefined => {
+  const keys = shape();
+  const toValues = valuesConverter(keys);
+  const fields = object({ send_resolved: bool(), http_config: httpConfig(), ...keys });
+  return transform(fields, (given, report) => {
     if (given === undefined) return undefined;
     if (given.url === undefined && given.url_file === undefined) {
       report('one of url or url_file must be configured');
@@ -50,13 +39,16 @@ export function webhookConfig(): Schema<GivenWebhook | undefined> {
     if (given.url !== undefined && given.url_file !== undefined) {
       report('at most one of url & url_file must be configured', { code: 'exclusive' });
     }
-    const payload = given.payload ?? undefined;
-    return {
-      sendResolved: given.send_resolved ?? true,
-      http: given.http_config,
-      ...compact({ url: given.url, urlFile: given.url_file, payload }),
-      maxAlerts: given.max_alerts ?? 0,
-      timeoutMs: given.timeout ?? 0,
-    };
+    return webhookOf(given.send_resolved ?? true, given.http_config, toValues(given));
   });
+}
+
+/** The site digests cover the order of these properties. */
+function webhookOf(
+  sendResolved: boolean,
+  http: HttpConfig | undefined,
+  { maxAlerts, timeoutMs, payload, ...rest }: ConfigValues<ReturnType<typeof shape>>,
+) {
+  const optional = compact({ ...rest, payload: payload ?? undefined });
+  return { sendResolved, http, ...optional, maxAlerts, timeoutMs };
 }

@@ -1,21 +1,10 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { nonEmptyText, list, oneOf, optional, secret, text } from '../../../base/schema/schema.ts';
-import type { SecretSource } from '../../../http-client/config/secret-source.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
-import { kindSchema } from '../../kind-schema.ts';
+import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
-/** One entry of `wecom_robot_configs`. The message and lists are templates. Exactly one of key and URL is set. */
-export interface WecomRobotConfig {
-  readonly http: HttpConfig;
-  readonly key: SecretSource;
-  readonly webhookUrl: SecretSource;
-  readonly messageType: 'text' | 'markdown';
-  readonly message: string;
-  /** User IDs; `@all` mentions everyone. */
-  readonly mentionedList: readonly string[];
-  readonly mentionedMobileList: readonly string[];
-}
+/** Exactly one of `key` and `webhookUrl` is set. */
+export type WecomRobotConfig = ResolvedConfig<typeof wecomRobotSchema>;
 
 const ADDRESS_KEYS = ['key', 'key_file', 'webhook_url', 'webhook_url_file'];
 
@@ -52,13 +41,10 @@ export const wecomRobotSchema = kindSchema({
       });
     }
   },
-  resolve: (settings, { http }): WecomRobotConfig => ({
-    http: http.effective,
-    key: { value: settings.key, file: settings.key_file },
-    webhookUrl: { value: settings.webhook_url, file: settings.webhook_url_file },
-    messageType: settings.message_type,
-    message: settings.message,
-    mentionedList: settings.mentioned_list ?? [],
-    mentionedMobileList: settings.mentioned_mobile_list ?? [],
+  resolve: ({ http, key, keyFile, webhookUrl, webhookUrlFile, ...rest }) => ({
+    http,
+    key: { value: key, file: keyFile },
+    webhookUrl: { value: webhookUrl, file: webhookUrlFile },
+    ...rest,
   }),
 });
