@@ -7,7 +7,7 @@ import { type EscalationCause, isEscalated } from '../../notify/paging.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
-import { advance, type PendingStep } from './advance.ts';
+import { advance } from './advance.ts';
 import { type Chain, isSkippedWhenMuted, type Link, type Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import type { DueTime } from './due-time.ts';
@@ -18,6 +18,7 @@ import { arrivalsAt, type LiveIncident } from './live-incident.ts';
 import { isSkipped, notifiesAuthor } from './requester.ts';
 import { type FiringAlert, isStepMuted, situationOf } from './read-situation.ts';
 import type { Reassignment } from './reassignment-kind.ts';
+import type { PendingStep } from './step-timers.ts';
 import { parseTarget, type Targets } from './targets.ts';
 
 export interface UpcomingEscalation extends DueTime {

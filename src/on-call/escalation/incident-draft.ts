@@ -1,10 +1,11 @@
-import type { Step } from './chain.ts';
+import { type Link, passes, type Step } from './chain.ts';
 import {
   type Arrival,
   arrivalOf,
   type Incident,
   isCurrent,
   NO_FACTS,
+  type RunningArrival,
   type StepFacts,
   type StepTimer,
 } from './incident.ts';
@@ -32,6 +33,11 @@ export class IncidentDraft<A extends RuleAlert> {
     return arrivalOf(this.facts(step), alert, this.#situation.stateOf(step).gapEndedAtMs);
   }
 
+  /** Whether the alert passes the link's matchers, and has yet to reach its step. */
+  awaits(link: Link, alert: A): boolean {
+    return this.arrival(link.to, alert) === undefined && passes(link, alert.labels);
+  }
+
   /** Replaces the arrivals for which `change` returns one. Returns whether there were any. */
   changeArrivals(
     step: Step,
@@ -50,6 +56,18 @@ export class IncidentDraft<A extends RuleAlert> {
     }
     if (arrivals !== undefined) this.update(step, { arrivals });
     return arrivals !== undefined;
+  }
+
+  /**
+   * "Replacement": records that the alerts arrive at the step now. The step's earlier alerts may have ended before its first
+   * attempt, so the next step gives it a grace period.
+   */
+  reachAsReplacement(step: Step, alerts: readonly A[]): RunningArrival {
+    const { nowMs } = this.#situation;
+    const times = { atMs: nowMs, sinceMs: nowMs, resumedAtMs: nowMs };
+    const arrival: RunningArrival = { kind: 'running', ...times, revision: 0 };
+    this.changeArrivals(step, alerts, () => arrival);
+    return arrival;
   }
 
   startTimer(step: Step, name: string, sinceMs: number, kind: 'running' | 'inserted'): void {
