@@ -4,7 +4,8 @@ import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { ClockScheduler } from '../../base/scheduler.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import type { ClusterDelegate } from '../membership.ts';
-import { type ListedReplica, Replicas } from './replicas.ts';
+import type { ListedReplica } from './remote-replicas.ts';
+import { Replicas } from './replicas.ts';
 
 const NAMES = ['a', 'b', 'c'];
 
