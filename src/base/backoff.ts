@@ -1,29 +1,35 @@
 import type { Random } from './random.ts';
 
-export interface BackoffOptions {
+export interface BackoffSchedule {
   readonly initialMs: number;
   readonly factor: number;
+  readonly maxMs: number;
+}
+
+export interface BackoffOptions extends BackoffSchedule {
   /** Random spread around the nominal delay: 0.5 means ±50%. */
   readonly jitter: number;
-  readonly maxMs: number;
+}
+
+/** The delay before a retry, without jitter. The first retry is number 0. */
+export function backoffMs({ initialMs, factor, maxMs }: BackoffSchedule, retry: number): number {
+  return Math.min(initialMs * factor ** retry, maxMs);
 }
 
 /** Exponential backoff with jitter. */
 export class Backoff {
-  #currentMs: number;
+  #retries = 0;
   readonly #options: BackoffOptions;
   readonly #random: Random;
 
   constructor(options: BackoffOptions, random: Random) {
     this.#options = options;
     this.#random = random;
-    this.#currentMs = options.initialMs;
   }
 
   nextMs(): number {
-    const { factor, jitter, maxMs } = this.#options;
-    const delay = this.#currentMs * (1 - jitter + 2 * jitter * this.#random.next());
-    this.#currentMs = Math.min(maxMs, this.#currentMs * factor);
-    return delay;
+    const { jitter } = this.#options;
+    const spread = 1 - jitter + 2 * jitter * this.#random.next();
+    return backoffMs(this.#options, this.#retries++) * spread;
   }
 }

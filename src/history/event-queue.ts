@@ -1,3 +1,4 @@
+import { backoffMs } from '../base/backoff.ts';
 import type { Clock, Timer } from '../base/clock.ts';
 import { HEAP_LIMIT_BYTES, HeapShareLog, heapShareBytes } from '../base/memory/heap-shares.ts';
 import type { Logger } from '../base/logger.ts';
@@ -18,8 +19,7 @@ const PART_BYTES = HEAP_LIMIT_BYTES / 512;
 const MAX_BATCH = 5000;
 /** The SQLite worker thread holds a copy of the whole batch, which counts towards the memory limit. */
 const MAX_BATCH_BYTES = HEAP_LIMIT_BYTES / 16;
-const FIRST_RETRY_MS = 1000;
-const MAX_RETRY_MS = 10_000;
+const RETRY_BACKOFF = { initialMs: 1000, factor: 2, maxMs: 10_000 };
 const DROP_LOG_INTERVAL_MS = 60_000;
 /** A queue of this size is written even during a storm, so that the delay causes no overflow. */
 const MAX_DELAYED_WEIGHT = Math.min(8 * 1024 * 1024, heapShareBytes('historyQueue'));
@@ -221,7 +221,7 @@ export class EventQueue {
       this.#failures = 0;
     } catch {
       metrics.failed();
-      const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
+      const waitMs = backoffMs(RETRY_BACKOFF, this.#failures++);
       this.#retryAtMs = clock.monotonic() + waitMs;
       this.#requeue(next);
       this.#wake(waitMs);

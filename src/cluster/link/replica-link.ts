@@ -1,3 +1,4 @@
+import { backoffMs } from '../../base/backoff.ts';
 import type { Clock, Timer } from '../../base/clock.ts';
 import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import { QueueLimit } from '../../base/memory/queue-limit.ts';
@@ -10,8 +11,7 @@ const MAX_BATCH_BYTES = 512 * 1024;
 const MESSAGE_BYTES = 300;
 /** One peer has up to three queues, and a failing peer rarely fills more than two. */
 const SHARE_BYTES = heapShareBytes('peerQueues') / 2;
-const MIN_RETRY_MS = 50;
-const MAX_RETRY_MS = 1000;
+const RETRY_BACKOFF = { initialMs: 50, factor: 2, maxMs: 1000 };
 
 /** An entry of the send queue. */
 export interface QueuedMessage {
@@ -141,8 +141,9 @@ export class ReplicaLink<T extends QueuedMessage> {
     const { clock, batchDelayMs, retry } = this.#options;
     if (this.length === 0 || this.#timer !== undefined || this.#inFlight !== undefined) return;
     if (this.#failures > 0 && retry === 'manual') return;
-    const backoffMs = Math.min(MIN_RETRY_MS * 2 ** (this.#failures - 1), MAX_RETRY_MS);
-    this.#timer = clock.after(this.#failures > 0 ? backoffMs : batchDelayMs, () => {
+    const delayMs =
+      this.#failures > 0 ? backoffMs(RETRY_BACKOFF, this.#failures - 1) : batchDelayMs;
+    this.#timer = clock.after(delayMs, () => {
       this.#timer = undefined;
       if (this.#nextBatch().length > 0) void this.flush();
     });

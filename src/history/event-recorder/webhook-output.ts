@@ -1,3 +1,4 @@
+import { backoffMs } from '../../base/backoff.ts';
 import { type Clock, sleep, type Timer } from '../../base/clock.ts';
 import { type ErrorSummary, summarizeError } from '../../base/errors.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
@@ -125,11 +126,10 @@ export class WebhookOutput implements EventOutput {
   async #deliver(events: readonly string[]): Promise<void> {
     const body = this.#isBatch ? `[${events.join(',')}]` : events.join('');
     const { maxRetries, retryBackoffMs } = this.#limits;
+    const backoff = { initialMs: retryBackoffMs, factor: 2, maxMs: MAX_BACKOFF_MS };
     for (let attempt = 0; attempt < maxRetries && !this.#aborted.signal.aborted; attempt++) {
-      if (attempt > 0) {
-        const backoffMs = Math.min(retryBackoffMs * 2 ** (attempt - 1), MAX_BACKOFF_MS);
-        await sleep(this.#deps.clock, backoffMs, this.#aborted.signal);
-      }
+      if (attempt > 0)
+        await sleep(this.#deps.clock, backoffMs(backoff, attempt - 1), this.#aborted.signal);
       const problem = await this.#post(body);
       if (problem === undefined) return;
       this.#deps.problems.note(this.name, problem.message, problem.stack);

@@ -1,13 +1,14 @@
 import { ExportResultCode } from '@opentelemetry/core';
 import { ProtobufTraceSerializer } from '@opentelemetry/otlp-transformer';
 import type { SpanExporter } from '@opentelemetry/sdk-trace';
+import { backoffMs } from '../../base/backoff.ts';
 import { type Clock, sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { type GrpcClient, GrpcError } from './grpc-client.ts';
 
 const EXPORT_PATH = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
-/** Doubles after each attempt. */
-const INITIAL_BACKOFF_MS = 1000;
+/** The batch's timeout ends the retries. */
+const RETRY_BACKOFF = { initialMs: 1000, factor: 2, maxMs: Infinity };
 /** CANCELLED, DEADLINE_EXCEEDED, ABORTED, OUT_OF_RANGE, UNAVAILABLE, DATA_LOSS. Source: OTLP specification, "Failures". */
 const RETRYABLE_STATUSES = new Set([1, 4, 10, 11, 14, 15]);
 
@@ -27,14 +28,15 @@ export function grpcExporter(
   const send = async (message: Uint8Array): Promise<void> => {
     const deadlineMs = clock.monotonic() + timeoutMs;
     const remainingMs = (): number => Math.max(1, Math.ceil(deadlineMs - clock.monotonic()));
-    for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs *= 2) {
+    for (let retry = 0; ; retry++) {
+      const delayMs = backoffMs(RETRY_BACKOFF, retry);
       try {
         await client.call(EXPORT_PATH, message, remainingMs());
         return;
       } catch (error) {
-        if (!isRetryable(error) || closing.aborted || backoffMs >= remainingMs()) throw error;
+        if (!isRetryable(error) || closing.aborted || delayMs >= remainingMs()) throw error;
       }
-      await sleep(clock, backoffMs, closing);
+      await sleep(clock, delayMs, closing);
     }
   };
   return {

@@ -1,3 +1,4 @@
+import { backoffMs } from '../../../base/backoff.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { toTimestamp } from '../../../base/time/time-format.ts';
 import { orAborted } from '../../../base/timeout.ts';
@@ -122,8 +123,8 @@ export class Logins {
     const prompt = successes > 0 ? PROMPT_PAUSES_MS : [];
     // A server that requires STARTTLS has not checked the password, so that pause does not grow.
     const maxMs = isStartTlsRequired(error) ? FIRST_PAUSE_MS : MAX_PAUSE_MS;
-    const pauseMs =
-      prompt[rejections] ?? Math.min(maxMs, FIRST_PAUSE_MS * 2 ** (rejections - prompt.length));
+    const backoff = { initialMs: FIRST_PAUSE_MS, factor: 2, maxMs };
+    const pauseMs = prompt[rejections] ?? backoffMs(backoff, rejections - prompt.length);
     const until = toTimestamp(this.#clock.now() + pauseMs);
     backoffs.set(scope, {
       rejections: rejections + 1,
