@@ -16,7 +16,10 @@ export interface EntrySource {
   readonly groupKey: string;
 }
 
-/** Records under `groupKey` that the integration has been notified of those alerts that its entry in `from` lists. */
+/**
+ * After a route edit has moved alerts to `groupKey`, records that the integration has been notified of those that its entry
+ * in `from` lists. Plan: route-edit-follows-an-added-integration.
+ */
 export function inheritEntry(
   { log }: Target,
   groupKey: string,
@@ -45,6 +48,7 @@ export function inheritEntry(
     .map(({ labels }) => hash(labels))
     .filter((each) => deliveryOf(existing, each).listedAs === undefined);
   // An alert that the receiver only may show keeps its mark. Listing it would claim a notification.
+  // Plan: route-edit-while-a-resolution-is-unconfirmed.
   const { listed = [], unlisted = [] } = Object.groupBy(moved, (each) =>
     deliveryOf(previous, each).listedAs === 'firing' ? 'listed' : 'unlisted',
   );

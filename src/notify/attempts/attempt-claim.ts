@@ -6,7 +6,7 @@ import type { UnconfirmedAttempt } from '../log/unconfirmed.ts';
 import { logEntryOf, type PendingNotification } from '../pending-notification.ts';
 import type { WaitBudget } from './wait-budget.ts';
 
-/** Coordinates the attempts of one notification with the peers. */
+/** Coordinates the attempts of one notification with the peers. Plan: mutations/leases-are-ignored. */
 export class AttemptClaim {
   readonly #peers: Peers;
   readonly #pending: PendingNotification;

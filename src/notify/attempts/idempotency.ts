@@ -17,9 +17,9 @@ export function contentDigest(alerts: Notification['alerts']): string {
 }
 
 /**
- * Identifies a notification by inputs that all replicas share. A receiver drops a key that it has
- * seen, so the key is reused only for the same alerts after the same log entry. Any disagreement
- * between replicas yields a new key, and at worst a duplicate.
+ * Identifies a notification by inputs that all replicas share. A receiver drops a key that it has seen, so the key is reused
+ * only for the same alerts after the same log entry. Any disagreement between replicas yields a new key, and at worst a
+ * duplicate. Plan: mutations/retries-have-new-idempotency-keys.
  */
 export function identifyAttempt({ target, flush }: Subject, content: string): AttemptIdentity {
   const last = target.log.query(flush.groupKey);

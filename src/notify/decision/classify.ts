@@ -19,7 +19,7 @@ type Kind = 'new' | 'ended' | 'unseen' | 'missed' | 'unchanged';
 /** A held or late alert starts no notification, but one that is due anyway includes it. */
 export interface Classified extends Candidate {
   readonly kind: Kind;
-  /** It has expired while this server may have missed its resends. */
+  /** It has expired while this server may have missed its resends. Plan: rejoin-resolves-firing-group. */
   readonly isHeld: boolean;
   /** It has changed since the flush began, which a single server would not have seen. */
   readonly isLate: boolean;
@@ -44,7 +44,8 @@ export function classify(
 function firingKind(each: Candidate, input: DecisionInput): Kind {
   const { showsFiring, listedAs } = each.delivery;
   const { policy, sendResolved } = input;
-  // Only a resolution that is sent can overtake the last notification.
+  // A concurrent or unconfirmed resolution may have reached the receiver after the page, so the alert is paged again.
+  // Without `send_resolved`, none was sent. Plan: unsent-resolution-across-a-partition.
   if (sendResolved ? !showsFiring : listedAs !== 'firing')
     return policy.isCanceled(each) ? 'unchanged' : 'new';
   if (followsHiddenResolution(each, input)) return 'new';
@@ -55,8 +56,11 @@ function firingKind(each: Candidate, input: DecisionInput): Kind {
 function resolvedKind(each: Candidate, undelivered: Undelivered, input: DecisionInput): Kind {
   const { listedAs, mayShowFiring, resolvedAtMs } = each.delivery;
   if (undelivered.outcomeOf(each) !== 'none') return 'missed';
+  // The last notification need not list it: an earlier or unconfirmed request may have.
+  // Plan: silence-delays-the-repair-after-a-partition.
   if (mayShowFiring) return 'ended';
   // Prometheus resends resolutions, and this replica may still hold an alert that a peer reported a while ago.
+  // Plan: partitioned-replica-gets-a-resent-resolution.
   const isReported = listedAs === 'resolved' || resolvedAtMs >= firingSinceOf(each.flushed.alert);
   return input.sendResolved && !isReported ? 'unseen' : 'unchanged';
 }

@@ -17,15 +17,17 @@ interface ClosingInput {
 /**
  * Whether the flush found every firing ended, and must report that although the group has changed. An alert that fires
  * afterwards is left to the next flush: it wakes nobody unless the resolution has closed the receiver's incident.
+ * Plan: alert-fires-again-while-its-resolution-fails.
  */
 export function closesIncident(input: ClosingInput): boolean {
   const { flushed, current, last, hash, isDelayedByReceiver, hasBecomeFirst } = input;
-  // A resend refutes an expiry, except during the receiver's delay.
+  // If an alert had only expired and is then resent, it never ended. During the receiver's delay, the expiry stands.
   const hasEnded = ({ alert, status }: FlushedAlert): boolean =>
     status === 'resolved' && (isDelayedByReceiver || lifetimeMs(alert) <= TIME_TOLERANCE_MS);
   if (!flushed.every(hasEnded)) return false;
   if (last === undefined) return true;
-  // A notified firing continues if this replica received it late, or if only a follower's flush saw it end.
+  // A notified firing continues if this replica received it late, or if only a follower's flush saw it end. That follower's
+  // flush counts if it has become the first. Plans: alert-expires-on-one-replica, fires-again-while-first-replica-is-dead.
   const ended = new Set(hasBecomeFirst ? flushed.map(({ alert }) => alert.labels) : []);
   return !current.some(
     ({ alert, status }) =>

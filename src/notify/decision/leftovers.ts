@@ -22,7 +22,10 @@ export function finishedAtMsOf(
   return isOwn ? undefined : unfinished.nowMs;
 }
 
-/** Omits the resolved alerts that the group would have dropped if it had only this integration. */
+/**
+ * Omits the resolved alerts that the group would have dropped if it had only this integration.
+ * Plan: alert-that-only-email-lacks-joins-a-page.
+ */
 export function withoutLeftovers(
   alerts: readonly Classified[],
   { finishedAtMs, sendResolved }: DecisionInput,

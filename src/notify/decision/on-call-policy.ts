@@ -52,13 +52,16 @@ export class OnCallPolicy {
     const { isCall, sendResolved, otherMembers } = this.#recipient;
     const cause = this.#paging.step?.cause;
     const isUnanswered = cause?.unless === 'acknowledged';
-    // Drop the alert, because it would page a person who has nothing left to acknowledge.
+    // A call, or a later step without `send_resolved`, would page a person who has nothing left to acknowledge.
+    // Plan: call-waits-past-the-hours-of-its-step.
     if (isCall || (isUnanswered && !sendResolved)) return true;
     if (isDelayedByReceiver) return false;
-    // Replicas receive a resolution at slightly different times, so the first one may never have reached this step.
+    // The alert resolved as its step became due. Replicas receive a resolution at slightly different times, so the first one
+    // may never have reached this step. Spec: decide.spec.ts.
     const endedAtFlush = resolvedSinceOf(alert) < this.#flushedAtMs + TIME_TOLERANCE_MS;
     if (isUnanswered && cause.afterMs > 0 && endedAtFlush) return true;
-    // The alert's acknowledgement, which would withhold a handover, may have ended with it.
+    // The previous member was paged for this firing. Its acknowledgement, which would withhold the handover, may have ended
+    // with it. Spec: decide.spec.ts.
     return otherMembers.some((each) => deliveryOf(each, hash).firingAtMs >= firingSinceOf(alert));
   }
 
@@ -79,7 +82,7 @@ export class OnCallPolicy {
 
   /**
    * Whether an alert that is new to the recipient starts no notification. An acknowledgement cancels an escalation or a
-   * call, even one that is already being flushed.
+   * call, even one that is already being flushed. Plan: acknowledgement-ends-the-retries-of-a-step.
    */
   isCanceled(firing: Candidate): boolean {
     if (firing.delivery.showsFiring) return false;
@@ -90,13 +93,17 @@ export class OnCallPolicy {
   /**
    * Whether an escalation step must page for a firing that began after its last notification and still needs one. After a
    * resolution that was muted or not sent, the entry still lists the previous firing.
+   * Plan: alert-fires-again-before-a-follower-flushes-its-resolution.
    */
   isNewAgain(firing: Candidate, notifiedAtMs: number): boolean {
     if (this.#paging.step === undefined) return false;
     return !hadBegunBy(firingOf(firing.flushed.alert), notifiedAtMs) && !this.needsNoPage(firing);
   }
 
-  /** Whether paging has restarted since the last notification, because a shift began or an acknowledgement ended. */
+  /**
+   * Whether paging has restarted since the last notification, because a shift began or an acknowledgement ended.
+   * Plan: notification-just-before-an-acknowledgement-expires.
+   */
   repeatsEarly(firing: Candidate, notifiedAtMs: number): boolean {
     const { shift, restartedAtMs } = this.#paging;
     if (notifiedAtMs < (shift?.sinceMs ?? -Infinity)) return true;
@@ -106,7 +113,7 @@ export class OnCallPolicy {
 
   /**
    * Whether the alert is acknowledged or awaits its turn. For a later escalation step, an acknowledgement lasts until the
-   * restarted escalation reaches that step.
+   * restarted escalation reaches that step. Plan: resolution-omits-an-alert-that-awaits-the-step.
    */
   needsNoPage(firing: Candidate): boolean {
     return this.#recipient.isAcknowledged(firing.flushed.alert) || this.#awaitsTurn(firing);
@@ -115,7 +122,7 @@ export class OnCallPolicy {
   /** May suppress the notification, but never starts one. `all` includes the muted alerts. */
   review(reason: DedupReason, { listed, omitted }: Listing, all: readonly FlushedAlert[]): Verdict {
     // Skip a previous member while any alert fires: a notification would page them off duty, or close an incident that is
-    // still open.
+    // still open. Spec: decide.spec.ts.
     if (this.#paging.shift?.hasEnded && all.some(({ status }) => status === 'firing'))
       return { reason: 'none', renewsEntry: false };
     const firing = listed.filter(({ isFiring }) => isFiring);
@@ -130,8 +137,9 @@ export class OnCallPolicy {
   }
 
   /**
-   * Selects the alerts that a call for other alerts omits, because they need no page and no call has delivered them. Undefined if
-   * this is not such a call, or if their resolutions will be owed.
+   * Selects the alerts that a call for other alerts omits, because they need no page and no call has delivered them.
+   * Undefined if this is not such a call, or if their resolutions will be owed.
+   * Plan: call-lists-an-acknowledged-alert-after-a-failed-call.
    */
   #omittedFromCall(firing: readonly Candidate[]): readonly Candidate[] | undefined {
     const { isCall, sendResolved, hasLastCallFailed } = this.#recipient;
@@ -143,7 +151,7 @@ export class OnCallPolicy {
 
   /**
    * Whether a step's call would list only firing alerts that need no page. A call reads out the firing alerts, even if it is
-   * due for the resolution of others.
+   * due for the resolution of others. Spec: decide.spec.ts.
    */
   #isNeedlessCall(firing: readonly Candidate[]): boolean {
     // Only an escalation step can skip a resolution, and still be notified when that alert fires again.
@@ -152,8 +160,8 @@ export class OnCallPolicy {
   }
 
   /**
-   * Whether all firing alerts are acknowledged, and other members may have received all the unnotified ones. An alert that was
-   * acknowledged before any member was notified still notifies, as for any other receiver.
+   * Whether all firing alerts are acknowledged, and other members may have received all the unnotified ones. An alert that
+   * was acknowledged before any member was notified still notifies, as for any other receiver. Spec: decide.spec.ts.
    */
   #isHandoverAcknowledged(firing: readonly Candidate[], unnotified: readonly Candidate[]): boolean {
     if (unnotified.length === 0) return false;

@@ -11,7 +11,7 @@ const NONE: ReadonlySet<LabelSet> = new Set();
 
 /**
  * The alerts whose status has changed since the flush began, including one that has fired again after a peer reported its
- * resolution. A retry counts as a new flush.
+ * resolution. A retry counts as a new flush. Plan: follower-resolves-an-alert-that-only-it-has-flushed.
  */
 export function lateChanges(
   all: readonly FlushedAlert[],
@@ -23,7 +23,7 @@ export function lateChanges(
   if (isDelayedByReceiver || all === flush.alerts) return NONE;
   const flushed = new Map(flush.alerts.map((each) => [each.alert.labels, each]));
   const isChanged = (each: FlushedAlert): boolean => {
-    // A carried-over alert counts as firing: it is still owed if it fires again.
+    // A carried-over alert counts as firing: it is still owed if it fires again. Plan: carried-over-alert-fires-again.
     const before = undelivered.firingAtFlush(each.alert.labels) ?? flushed.get(each.alert.labels);
     if (before?.status !== each.status) return true;
     if (each.status !== 'firing' || !hasPeerNotified) return false;
@@ -36,6 +36,7 @@ export function lateChanges(
 /**
  * Whether a peer has reported the firing as resolved since the flush began, or since the sender last reported it. This
  * replica missed the resolution, and would send a false page. If the alert does fire, the flush after its resend sends it.
+ * Plan: resolution-reaches-only-a-clock-that-is-ahead.
  */
 export function isOutdated(each: Candidate, input: DecisionInput): boolean {
   const { alert } = each.flushed;
@@ -49,7 +50,10 @@ export function isOutdated(each: Candidate, input: DecisionInput): boolean {
   return isPaged(each) && isResentRegularly(alert) && alert.updatedAtMs < resolvedAtMs;
 }
 
-/** Whether the receiver may have had a resolution since its page that the log lacks, or should have had one that was held. */
+/**
+ * Whether an alert that has fired again needs a page although the log lists it as firing: an unreachable peer may have sent
+ * its resolution, or that resolution was held. Spec: decide.spec.ts.
+ */
 export function followsHiddenResolution(
   { flushed: { alert }, delivery }: Candidate,
   input: DecisionInput,
@@ -59,9 +63,9 @@ export function followsHiddenResolution(
 }
 
 /**
- * Whether the entry lists a firing alert that this server lacks, and may yet receive. "All alerts resolved" is then true only
- * of the alerts that it has. Without `send_resolved`, the entry also lists alerts that resolved long ago, and holding it would
- * swallow their next page.
+ * Whether the entry lists a firing alert that this server lacks, and may yet receive. "All alerts resolved" is then true
+ * only of the alerts that it has. Without `send_resolved`, the entry also lists alerts that resolved long ago, and holding
+ * it would swallow their next page. Spec: decide.spec.ts.
  */
 export function mayLackAlerts(hasMissedResolution: boolean, input: DecisionInput): boolean {
   const { all, entry, hash, hasSeenResolved, isInformed, sendResolved } = input;

@@ -9,7 +9,10 @@ import { type DecisionInput, notifiedAtMs } from './decision-input.ts';
 /** A longer repeat_interval, such as `1y`, is no reminder. It asks for one notification per firing. */
 const MAX_REMINDER_MS = 31 * DAY_MS;
 
-/** Acknowledgements suppress only repeats. They apply early, because a peer could repeat before the next flush. */
+/**
+ * Acknowledgements suppress only repeats. They apply early, because a peer could repeat before the next flush.
+ * Plan: acknowledged-alert-is-not-repeated.
+ */
 export function repeatReason(firing: readonly Candidate[], input: DecisionInput): DedupReason {
   const { flush, nowMs, policy, repeatIntervalMs } = input;
   const lastMs = notifiedAtMs(input);
@@ -21,8 +24,9 @@ export function repeatReason(firing: readonly Candidate[], input: DecisionInput)
 }
 
 /**
- * Whether the entry lists an earlier firing, whose resolution was not sent, and is too long-lived to swallow this one. Under a
- * reminder, it waits until Alertmanager would have forgotten the entry, so that a flap sends nothing.
+ * Whether the entry lists an earlier firing, whose resolution was not sent, and is too long-lived to swallow this one. Under
+ * a reminder, it waits until Alertmanager would have forgotten the entry, so that a flap sends nothing.
+ * Spec: long-repeat-interval.spec.ts.
  */
 export function isLaterFiringDue(each: Candidate, input: DecisionInput): boolean {
   const { nowMs, repeatIntervalMs, retentionMs } = input;
@@ -31,7 +35,10 @@ export function isLaterFiringDue(each: Candidate, input: DecisionInput): boolean
   return isDue && !isNotifiedFiring(each, input);
 }
 
-/** Whether the entry would expire before the repeat is due, although a firing that it lists continues. It may be muted. */
+/**
+ * Whether the entry would expire before the repeat is due, although a firing that it lists continues. It may be muted.
+ * Spec: long-repeat-interval.spec.ts.
+ */
 export function awaitsLongRepeat(all: readonly FlushedAlert[], input: DecisionInput): boolean {
   if (input.repeatIntervalMs <= input.retentionMs) return false;
   return all.some(

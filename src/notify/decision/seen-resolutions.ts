@@ -2,8 +2,8 @@ import type { PipelineDependencies } from '../dependencies.ts';
 import type { Flush } from '../flush.ts';
 
 /**
- * The alerts that a new replica has seen resolve. The log still lists one as firing if its resolution was muted or
- * not wanted, and the replica must not mistake it for an alert that it has yet to receive.
+ * The alerts that a new replica has seen resolve. The log still lists one as firing if its resolution was muted or not
+ * wanted, and the replica must not mistake it for an alert that it has yet to receive. Spec: wait.spec.ts.
  */
 export class SeenResolutions {
   readonly #deps: Pick<PipelineDependencies, 'completeness' | 'hash'>;

@@ -21,8 +21,8 @@ export function orderingOf(integrations: readonly Integration[]): Ordering {
 }
 
 /**
- * The wait stage: gives earlier replicas time to notify, then reads what a pause has left unread. The flush's timeout
- * starts in between, so that neither settling nor the peer wait can use it up.
+ * The wait stage: gives earlier replicas time to notify, then reads what a pause has left unread. The flush's timeout starts
+ * in between, so that neither settling nor the peer wait can use it up. Plan: mutations/the-peer-wait-is-skipped.
  */
 export async function waitForPeers(
   deps: WaitDependencies,
@@ -38,7 +38,10 @@ export async function waitForPeers(
     await new WaitBudget(run, clock).spend(run.wait, (signal) => peers.catchUp(signal));
 }
 
-/** Ends early at a failover, so that the group is queued for this replica's turn of `min_interval`. Resolves to the time skipped. */
+/**
+ * Ends early at a failover, so that the group is queued for this replica's turn of `min_interval`. Resolves to the time
+ * skipped. Plan: group-in-its-peer-wait-joins-a-failover.
+ */
 async function waitForPosition(
   { peers, clock, destinations }: WaitDependencies,
   flush: Flush,
@@ -72,10 +75,11 @@ export function hasBecomeFirst(
 /**
  * Corrects a flush that began after a pause with `current`, the group's alerts after catching up. An alert that had resolved
  * before the flush began was firing only in this replica's outdated copy, so it is owed no page.
+ * Plan: resumed-replica-pages-resolved-source-alert.
  */
 export function afterCatchingUp(dueFlush: DueFlush, current: MuteResult): DueFlush {
   const { flush, unmutedAtFlush } = dueFlush;
-  // These alerts were read late together with their resolutions, so no peer has paged them.
+  // These alerts were read late together with their resolutions, so no peer has paged them. Spec: wait.spec.ts.
   if (flush.hasStaleAlerts) return dueFlush;
   const ended = new Map(
     current.all
