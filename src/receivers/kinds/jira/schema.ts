@@ -95,6 +95,7 @@ export const jiraSchema = kindSchema({
     fields: sortedKeys(settings.fields),
   }),
   resolve: ({ http, apiUrl, apiType, project, issueType, ...rest }, { own }) => ({
+    // COMPAT(0.14.0): the key order of its site digest.
     http,
     apiUrl,
     apiType: API_TYPES.find((type) => type === apiType) ?? 'auto',
