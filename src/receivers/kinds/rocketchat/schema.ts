@@ -97,10 +97,11 @@ export const rocketchatSchema = kindSchema({
     fields: settings.fields?.map((each) => each && { ...EMPTY_FIELD, ...defined(each) }),
     actions: settings.actions?.map((each) => each && { ...EMPTY_ACTION, ...defined(each) }),
   }),
-  // `link_names` is only printed.
-  resolve: ({ fields, shortFields, linkNames: _, actions, ...rest }) => ({
+  resolve: ({ fields, shortFields, actions, ...rest }) => ({
     ...rest,
     apiUrl: rest.apiUrl ?? '',
+    // It is only printed.
+    linkNames: undefined,
     shortFields,
     fields: fields.filter((field) => field !== undefined),
     actions: actions.filter((action) => action !== undefined),

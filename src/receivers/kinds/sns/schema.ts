@@ -99,8 +99,7 @@ export const snsSchema = kindSchema({
     sigv4: settings.sigv4 ?? {},
     attributes: sortedKeys(settings.attributes),
   }),
-  // The keys that are omitted here are accepted for compatibility, and only printed.
-  resolve: ({ useAwsHttpClient: _, ...values }) => {
+  resolve: (values) => {
     const given = values.sigv4;
     const signing = {
       region: given?.region ?? '',
@@ -112,6 +111,7 @@ export const snsSchema = kindSchema({
       sessionName: given?.session_name,
       tags: given?.tags,
     };
-    return { ...values, sigv4: signing };
+    // `use_aws_http_client` and the other keys of `sigv4` are only printed.
+    return { ...values, sigv4: signing, useAwsHttpClient: undefined };
   },
 });
