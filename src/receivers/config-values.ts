@@ -24,9 +24,13 @@ export type ConfigValues<S extends Shape, Defined = never> = {
   ]: K extends Defined ? NonNullable<Read<S[K]>> : OrEmpty<Read<S[K]>>;
 };
 
-/** Converts settings, keyed as in the YAML file, to `ConfigValues` in the order of `shape`. Other keys are ignored. */
+/**
+ * Converts settings, keyed as in the YAML file, to `ConfigValues` in the order of `shape`. Other keys are ignored.
+ * The properties of `leading` come first, so that the caller can set them without another copy.
+ */
 export function valuesConverter<S extends Shape>(
   shape: S,
+  leading: Readonly<Record<string, unknown>> = {},
 ): (settings: Readonly<Record<string, unknown>>) => ConfigValues<S> {
   const keys = Object.entries(shape).map(([key, schema]) => ({
     key,
@@ -35,11 +39,14 @@ export function valuesConverter<S extends Shape>(
       ('unit' in schema ? 'Ms' : ''),
     zero: zeroValueOf(schema),
   }));
-  const zeros = Object.fromEntries(keys.map(({ name, zero }) => [name, zero]));
+  const zeros = { ...leading, ...Object.fromEntries(keys.map(({ name, zero }) => [name, zero])) };
   return (settings) => {
     // Copies share one hidden class. Adding the keys one by one would make each object a larger hash table.
     const values = { ...zeros };
-    for (const { key, name, zero } of keys) values[name] = settings[key] ?? zero;
+    for (const { key, name } of keys) {
+      const value = settings[key];
+      if (value !== undefined && value !== null) values[name] = value;
+    }
     return values as ConfigValues<S>;
   };
 }
