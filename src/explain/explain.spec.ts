@@ -323,7 +323,7 @@ describe('an explanation', () => {
     for (const verdict of ['inhibited', 'muted', 'silenced', 'no receiver', 'waiting', 'told'])
       expect([verdict, (seen.get(verdict) ?? 0) > 0]).toEqual([verdict, true]);
     expect(seen.get('gone') ?? 0).toBe(0);
-  }, 60_000);
+  });
 
   it('shows the routes of labels that are not firing', async () => {
     const fixture: Fixture = {

@@ -57,7 +57,7 @@ it('confirmed commits survive a kill at any moment', async () => {
     expect(alerts.map(({ id }) => id)).toEqual(Array.from({ length: last }, (_, i) => i + 1));
     await store.close();
   }
-}, 60_000);
+});
 
 /** Starts a writer process with a file size limit in KiB. The limit lasts until it has printed a line and is resumed. */
 async function fullDisk(mode: string, kib: number): Promise<string> {
@@ -80,7 +80,7 @@ it('a full disk rejects writes, keeps existing data and recovers', async () => {
   expect(silences.map(({ id }) => id)).toEqual(['after', 'kept']);
   expect(alerts.length).toBeGreaterThan(10);
   await store.close();
-}, 30_000);
+});
 
 it('startup on a full disk loads everything, and writes resume once there is space', async () => {
   const previous = await openTestState(directory);
@@ -91,7 +91,7 @@ it('startup on a full disk loads everything, and writes resume once there is spa
   const { silences, alerts } = takeAll(opening);
   expect([silences.length, alerts.length]).toEqual([1, 2]);
   await store.close();
-}, 30_000);
+});
 
 it('a long read transaction fails commits instead of holding them, until it ends', async () => {
   const { store } = await openTestState(directory);

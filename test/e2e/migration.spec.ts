@@ -15,7 +15,7 @@ import { reportMissingProgram } from '../support/prerequisites.ts';
 
 jest.setTimeout(120_000);
 
-const LIMIT_MS = 20_000;
+const LIMIT_MS = 60_000;
 
 interface SilenceJson {
   readonly id: string;

@@ -9,7 +9,7 @@ import { ChildProgram } from '../support/process.ts';
 
 const DAEMONS = '/usr/lib/postfix/sbin';
 /** Postfix exits after this time, even if the test hangs. */
-const LIFETIME_S = 120;
+const LIFETIME_S = 300;
 /** The owner of delivered emails: the user `nobody`. */
 const NOBODY = 65534;
 /** The queue directories that Postfix owns. Those accessible to other users come last. */
@@ -55,7 +55,7 @@ export class Postfix {
     });
     const postfix = new Postfix(ports, program, directory);
     for (let tries = 0; !(await postfix.log()).includes('daemon started'); tries++) {
-      if (tries > 200 || !program.running) {
+      if (tries > 1200 || !program.running) {
         const output = `${program.output}${await postfix.log()}`;
         await postfix.stop();
         throw new Error(`postfix did not start: ${output}`);

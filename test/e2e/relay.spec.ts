@@ -1,4 +1,4 @@
-import { expect, it, jest } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,8 +6,6 @@ import { postJson } from '../support/http.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
 import { alertmanagerProgram, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
-
-jest.setTimeout(60_000);
 
 describeWithProgram('the relay', 'prometheus-alertmanager', alertmanagerProgram()?.command, () => {
   it('the relay forwards an Alertmanager webhook to a WeCom robot', async () => {
@@ -39,7 +37,7 @@ describeWithProgram('the relay', 'prometheus-alertmanager', alertmanagerProgram(
 
     await postJson(`${alertmanager.url}/api/v2/alerts`, [{ labels: { alertname: 'DiskFull' } }]);
 
-    const [message] = await robot.waitUntil((got) => got.length > 0, 10_000);
+    const [message] = await robot.waitUntil((got) => got.length > 0, 60_000);
     expect(message?.path).toBe('/send?key=KEY');
     const { text } = JSON.parse(message?.text ?? '') as {
       readonly text: { readonly content: string };

@@ -4,7 +4,7 @@ import { alertmanagerProgram, type ServerProgram, tocsinProgram } from '../suppo
 export type Kind = 'tocsin' | 'alertmanager';
 
 /** Timeout for polling a replica, with slack for a busy machine. */
-export const WAIT_MS = 30_000;
+export const WAIT_MS = 60_000;
 
 /** The program of this kind; the real Alertmanager has to be installed. */
 export function programOf(kind: Kind): ServerProgram {

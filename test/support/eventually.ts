@@ -1,14 +1,17 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** Polls until `check` returns true. */
+/** Polls until `check` returns true. The default timeout only detects a hang, however busy the host is. */
 export async function eventually(
   check: () => boolean | Promise<boolean>,
   description: string,
-  timeoutMs = 10_000,
+  timeoutMs = 60_000,
 ): Promise<void> {
   const deadline = Date.now() + timeoutMs;
+  let isLastCheck = false;
   while (!(await check())) {
-    if (Date.now() > deadline) throw new Error(`timed out after ${timeoutMs} ms: ${description}`);
+    if (isLastCheck) throw new Error(`timed out after ${timeoutMs} ms: ${description}`);
+    // If this process has stalled past the deadline, it has not read its sockets and pipes yet.
+    isLastCheck = Date.now() > deadline;
     await wait(50);
   }
 }

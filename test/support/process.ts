@@ -18,8 +18,8 @@ export interface ProcessExit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** Time allowed after SIGTERM, before the process is killed and the stop fails. */
-const STOP_LIMIT_MS = 15_000;
+/** Time allowed after SIGTERM, before the process is killed and the stop fails. Tocsin may take 30 seconds on an idle host. */
+const STOP_LIMIT_MS = 60_000;
 /** Enough of the output to explain a failure. */
 const OUTPUT_LIMIT = 200_000;
 

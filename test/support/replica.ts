@@ -2,9 +2,6 @@ import { getJson, httpRequest, postJson } from './http.ts';
 import { freePort } from './ports.ts';
 import { type Server, type ServerOptions, startServer } from './servers.ts';
 
-/** A replica with notifications in flight may take 30 seconds to shut down. */
-const STOP_LIMIT_MS = 35_000;
-
 export interface ReplicaOptions extends ServerOptions {
   /** The gossip address. Defaults to a free loopback port. */
   readonly gossip?: string;
@@ -102,7 +99,7 @@ export class Replica {
   }
 
   stop(): Promise<void> {
-    return this.server.stop(STOP_LIMIT_MS);
+    return this.server.stop();
   }
 
   /** Kills the process, so that it can neither announce its leave nor write its state. */

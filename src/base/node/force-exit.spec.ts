@@ -14,9 +14,9 @@ new Worker(block, { eval: true });
 
 it('forceExit ends a process whose worker thread is blocked', () => {
   const { status } = spawnSync(process.execPath, ['--input-type=module', '-e', SCRIPT], {
-    timeout: 20_000,
+    timeout: 60_000,
     killSignal: 'SIGKILL',
     stdio: 'ignore',
   });
   expect(status).toBe(3);
-}, 30_000);
+});

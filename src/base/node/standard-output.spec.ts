@@ -17,4 +17,4 @@ it('lets the process exit when the reader is stuck', async () => {
   const [code] = (await once(child, 'exit')) as [number | null];
   child.stdout.destroy();
   expect(code).toBe(0);
-}, 20_000);
+});

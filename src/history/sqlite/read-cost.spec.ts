@@ -57,7 +57,7 @@ function hourOfEvents(endMs: number): readonly HistoryEvent[] {
         db.exec(`DROP INDEX ${name}`);
       db.exec('CREATE INDEX firing_ends ON firing(ends) WHERE ends IS NOT NULL');
       append([]);
-    }, 60_000);
+    });
     afterAll(() => {
       file.close();
       rmSync(directory, { recursive: true, force: true });

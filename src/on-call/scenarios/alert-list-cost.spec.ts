@@ -53,7 +53,7 @@ beforeEach(async () => {
   engine.fire(NAMES, { team: 'ops' });
   await engine.until('02:00:29');
   lookups = jest.spyOn(GroupReader.prototype, 'of');
-}, 60_000);
+});
 afterEach(() => void jest.restoreAllMocks());
 
 const QUERY = alertListQuery.parse({ filter: ['team="ops"'], group_by: ['team'] });

@@ -552,5 +552,5 @@ describe('random operation sequences', () => {
       }),
       { numRuns: 50 },
     );
-  }, 60_000);
+  });
 });
