@@ -6,7 +6,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jes
 import { type AlertHash, createAlertHash } from '../../src/labels/alert-hash.ts';
 import { decodeMeshEntry } from '../../src/state/records/wire/mesh-entry.ts';
 import { readStream } from '../../src/state/records/wire/stream.ts';
+import { eventually } from '../support/eventually.ts';
+import { httpRequest } from '../support/http.ts';
 import { seeded } from '../support/seeded.ts';
+import { untilSaved } from '../support/storage.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import {
   alertFaults,
@@ -34,6 +37,7 @@ const SETTLE_LIMIT_MS = 60_000;
 /** The share of rounds that are idle before the crash for long enough that everything is persisted. */
 const QUIET_SHARE = 0.25;
 const QUIET_MS = 2500;
+const PROBE_INTERVAL_MS = 250;
 
 jest.setTimeout(300_000);
 
@@ -84,15 +88,27 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
   afterEach(() => victim.kill());
   afterAll(() => cleanup.disposeAsync());
 
-  /** Returns the time of the kill. */
+  /** Waits without causing a write. Time in which the server does not respond is not counted. */
+  async function stayQuiet(): Promise<void> {
+    for (let waitedMs = 0; waitedMs < QUIET_MS; waitedMs += PROBE_INTERVAL_MS) {
+      await httpRequest(`${victim.url}/-/healthy`);
+      await wait(PROBE_INTERVAL_MS);
+    }
+  }
+
+  /** Returns the time of the kill. The checks assume that the server ran until then, so it is not killed during a stall. */
   async function live(): Promise<number> {
     const load = new Load(victim.url, model, random);
     const running = load.run();
     await wait(random() * MAX_LIFE_MS);
+    // Two changes of silences may be in flight, so the third was requested after now.
+    const confirmed = model.done.length + 3;
+    await eventually(() => model.done.length >= confirmed, 'confirmed changes');
+    await untilSaved(victim.url);
     if (random() < QUIET_SHARE) {
       load.end();
       await running;
-      await wait(QUIET_MS);
+      await stayQuiet();
     }
     const killedAtMs = Date.now();
     await victim.kill();

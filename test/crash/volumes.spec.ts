@@ -6,9 +6,12 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { eventually } from '../support/eventually.ts';
 import { getJson, postJson } from '../support/http.ts';
 import { type Server, type ServerOptions, startServer, tocsinProgram } from '../support/servers.ts';
+import { untilSaved } from '../support/storage.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 
 type Volume = Partial<Pick<ServerOptions, 'program' | 'env'>>;
+
+const WAIT_MS = 60_000;
 
 let cleanup: AsyncDisposableStack;
 let sink: WebhookSink;
@@ -66,6 +69,7 @@ async function silence({ url }: Server, alertname: string): Promise<void> {
     comment: alertname,
   });
   expect(status).toBe(200);
+  await untilSaved(url);
 }
 
 /** Leaves a silence for the alert `silenced` in the store. */
@@ -79,7 +83,7 @@ async function expectSilenceAndPage({ url }: Server): Promise<void> {
   expect(await getJson(`${url}/api/v2/silences`)).toMatchObject([{ comment: 'silenced' }]);
   const alerts = ['silenced', 'loud'].map((alertname) => ({ labels: { alertname } }));
   await postJson(`${url}/api/v2/alerts`, alerts);
-  const [first] = await sink.waitUntil(({ length }) => length > 0, 20_000);
+  const [first] = await sink.waitUntil(({ length }) => length > 0, WAIT_MS);
   expect(first?.payload.groupLabels).toEqual({ alertname: 'loud' });
 }
 
@@ -94,14 +98,13 @@ describe('on a read-only volume', () => {
       const metrics = await (await fetch(`${server.url}/metrics`)).text();
       expect(metrics).toMatch(/^tocsin_storage_write_errors_total [1-9]/m);
     },
-    60_000,
   );
 
   it('starts without a store', async () => {
     const { url } = await start(readOnly());
     await postJson(`${url}/api/v2/alerts`, [{ labels: { alertname: 'loud' } }]);
-    expect(await sink.waitUntil(({ length }) => length > 0, 20_000)).toHaveLength(1);
-  }, 60_000);
+    expect(await sink.waitUntil(({ length }) => length > 0, WAIT_MS)).toHaveLength(1);
+  });
 });
 
 describe('read errors', () => {
@@ -113,9 +116,9 @@ describe('read errors', () => {
       JSON.stringify(await getJson(`${server.url}/api/ext/v1/status`));
     expect(await problems()).toMatch(/stored state not loaded: [^"]*i\/o error/i);
     await rm(`${storage}.failing`);
-    await eventually(async () => !(await problems()).includes('not loaded'), 'the load', 20_000);
+    await eventually(async () => !(await problems()).includes('not loaded'), 'the load');
     await expectSilenceAndPage(server);
-  }, 60_000);
+  });
 
   it('at runtime move no file aside', async () => {
     await storeSilence('shutdown');
@@ -127,48 +130,45 @@ describe('read errors', () => {
     await rm(`${storage}.failing`);
     expect(JSON.stringify(await getJson(audit))).toContain('silence created');
     expect((await readdir(join(storage, 'tocsin'))).join()).not.toContain('damaged');
-  }, 60_000);
+  });
 });
 
 describe('while fsync hangs', () => {
   it('starts after a crash, loads the silences and notifies', async () => {
     await storeSilence('crash');
     await expectSilenceAndPage(await start(faulty('hung-fsync')));
-  }, 60_000);
+  });
 
   it('starts with a corrupt store', async () => {
     await storeSilence('shutdown');
     const path = join(storage, 'tocsin', 'state.db');
     await truncate(path, (await stat(path)).size - 4096);
     await expectSilenceAndPage(await start(faulty('hung-fsync')));
-  }, 60_000);
+  });
 });
 
 it.each([
   ['no-shared-memory', 0],
   ['no-locks', 1],
-] as const)(
-  'keeps silences and the audit log through a crash with %s',
-  async (fault, warnings) => {
-    const volume = faulty(fault);
-    const first = await start(volume);
-    await silence(first, 'silenced');
-    const overlapping = await start(volume);
-    expect(overlapping.program.output).toContain('another process uses the data directory');
-    await kill(overlapping);
-    await kill(first);
-    expect(first.program.output.split('does not support')).toHaveLength(warnings + 1);
+] as const)('keeps silences and the audit log through a crash with %s', async (fault, warnings) => {
+  const volume = faulty(fault);
+  const first = await start(volume);
+  await silence(first, 'silenced');
+  const overlapping = await start(volume);
+  const warning = 'another process uses the data directory';
+  await eventually(() => overlapping.program.output.includes(warning), warning);
+  await kill(overlapping);
+  await kill(first);
+  expect(first.program.output.split('does not support')).toHaveLength(warnings + 1);
 
-    const { command, args } = tocsinProgram();
-    const exportArgs = ['export', `--storage.path=${storage}`, `--output=${join(root, 'export')}`];
-    const env = { ...process.env, ...volume.env };
-    expect(execFileSync(command, [...args, ...exportArgs], { env, encoding: 'utf8' })).toContain(
-      '1 silence',
-    );
+  const { command, args } = tocsinProgram();
+  const exportArgs = ['export', `--storage.path=${storage}`, `--output=${join(root, 'export')}`];
+  const env = { ...process.env, ...volume.env };
+  expect(execFileSync(command, [...args, ...exportArgs], { env, encoding: 'utf8' })).toContain(
+    '1 silence',
+  );
 
-    const second = await start(volume);
-    await expectSilenceAndPage(second);
-    expect(JSON.stringify(await getJson(`${second.url}/api/ext/v1/audit`))).toContain('silence');
-  },
-  60_000,
-);
+  const second = await start(volume);
+  await expectSilenceAndPage(second);
+  expect(JSON.stringify(await getJson(`${second.url}/api/ext/v1/audit`))).toContain('silence');
+});
