@@ -8,8 +8,6 @@ import { withPostgres } from '../support/with-postgres.ts';
 
 jest.setTimeout(240_000);
 
-const WAIT_MS = 45_000;
-
 withPostgres(() => {
   it('names a replica with other receivers in Status, and still shares its alerts', async () => {
     await using cleanup = new AsyncDisposableStack();
@@ -27,10 +25,14 @@ receivers: [{ name: team, webhook_configs: [{ url: 'http://127.0.0.1:9/${team}' 
       (await getJson(`${url}/api/ext/v1/status`)) as StatusResponse;
 
     for (const server of [east, west]) {
-      const isDegraded = async (): Promise<boolean> =>
-        (await statusOf(server)).clusterHealth?.state === 'degraded';
-      await eventually(isDegraded, 'the degraded state', WAIT_MS);
+      // A peer that responds slowly degrades the cluster too, possibly before the comparison.
+      const hasCompared = async (): Promise<boolean> => {
+        const { members = [] } = (await statusOf(server)).clusterHealth ?? {};
+        return members.some(({ differentConfig }) => differentConfig === 'receivers');
+      };
+      await eventually(hasCompared, 'the comparison of the receivers');
       const { cluster, clusterHealth } = await statusOf(server);
+      expect(clusterHealth?.state).toBe('degraded');
       const peers = clusterHealth?.members.filter(({ name }) => name !== cluster.name);
       expect(peers).toMatchObject([{ differentConfig: 'receivers' }]);
     }
@@ -38,6 +40,6 @@ receivers: [{ name: team, webhook_configs: [{ url: 'http://127.0.0.1:9/${team}' 
     await postJson(`${east.url}/api/v2/alerts`, [{ labels: { alertname: 'DiskFull' } }]);
     const isShared = async (): Promise<boolean> =>
       ((await getJson(`${west.url}/api/v2/alerts`)) as unknown[]).length === 1;
-    await eventually(isShared, 'the shared alert', WAIT_MS);
+    await eventually(isShared, 'the shared alert');
   });
 });

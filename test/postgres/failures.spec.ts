@@ -1,5 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import { NodeClock } from '../../src/base/node/node-clock.ts';
 import { MemoryLogger } from '../../src/base/testing/memory-logger.ts';
@@ -15,10 +14,9 @@ import type { SharedChange } from '../../src/state/shared/shared-change.ts';
 import { sharedSilence } from '../../src/state/shared/testing/shared-store.ts';
 import { SharedState } from '../../src/state/shared/shared-state.ts';
 import { aSilence } from '../../src/state/testing/changes.ts';
+import { eventually } from '../support/eventually.ts';
 import { Postgres } from '../support/postgres.ts';
 import { withPostgres } from '../support/with-postgres.ts';
-
-jest.setTimeout(60_000);
 
 withPostgres(() => {
   const clock = new NodeClock();
@@ -28,14 +26,8 @@ withPostgres(() => {
   });
   afterAll(() => postgres.stop());
 
-  const expectEventually = async (
-    sql: string,
-    expected: string,
-    database?: string,
-  ): Promise<void> => {
-    for (let i = 0; i < 100 && postgres.sql(sql, database) !== expected; i++) await wait(50);
-    expect(postgres.sql(sql, database)).toBe(expected);
-  };
+  const expectEventually = (sql: string, expected: string): Promise<void> =>
+    eventually(() => postgres.sql(sql) === expected, `"${expected}" from ${sql}`);
   const backends = (database: string): string =>
     `SELECT count(*) FROM pg_stat_activity WHERE datname = '${database}' AND application_name = 'tocsin'`;
   const open = (url: string): PostgresDatabase => new PostgresDatabase(parseDatabaseUrl(url));
@@ -96,6 +88,10 @@ withPostgres(() => {
     );
     const users = ['Zoë', '🔴', 'Ann', '李', 'Bo'];
     await Promise.all(users.map((by) => history.audited(did('ack', clock.now(), { by }))));
+    // Isolating the two events takes many transactions, and the callers wait for only two seconds.
+    const isWritten = async (): Promise<boolean> =>
+      (await history.audit(EVERY_AUDIT)).rows.length >= 3;
+    await eventually(isWritten, 'the other events');
     expect((await history.audit(EVERY_AUDIT)).rows.map(({ by }) => by)).toEqual([
       'Bo',
       'Ann',
@@ -111,6 +107,8 @@ withPostgres(() => {
       postgres.sql(`ALTER SYSTEM SET synchronous_standby_names = '${name}'`);
       postgres.sql('SELECT pg_reload_conf()');
       await expectEventually('SHOW synchronous_standby_names', name);
+      // Commits follow the setting only once the checkpointer has reloaded it.
+      postgres.sql('CHECKPOINT');
     };
     const state = stateOn(open(postgres.url('standby')));
     await state.load();
@@ -118,7 +116,7 @@ withPostgres(() => {
     try {
       expect(await state.write([put('first')])).toBe(false);
       expect(await state.write([put('second')])).toBe(false);
-      for (let i = 0; i < 100 && state.status.kind === 'ready'; i++) await wait(50);
+      await eventually(() => state.status.kind !== 'ready', 'the timeout of the commit');
       expect(state.status).toMatchObject({ reason: expect.stringContaining('not confirmed') });
       await state.poll();
       // The unconfirmed commit and the reading connection.
@@ -126,8 +124,12 @@ withPostgres(() => {
     } finally {
       await setStandby('');
     }
-    await state.poll();
-    await expectEventually(SILENCE_IDS, 'first,second', 'standby');
+    // A poll starts no write while the previous one is still timing out. A started state polls every second.
+    const isWritten = async (): Promise<boolean> => {
+      await state.poll();
+      return postgres.sql(SILENCE_IDS, 'standby') === 'first,second';
+    };
+    await eventually(isWritten, 'both silences');
     await state.stop();
   });
 });

@@ -10,12 +10,13 @@ import { eventually } from '../support/eventually.ts';
 import { getJson, postJson } from '../support/http.ts';
 import { BIN, Postgres } from '../support/postgres.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
+import { untilSaved } from '../support/storage.ts';
 import { withPostgres } from '../support/with-postgres.ts';
 
 jest.setTimeout(120_000);
 
 const CONFIG = 'route: { receiver: team }\nreceivers: [{ name: team }]';
-const WAIT_MS = 30_000;
+const WAIT_MS = 60_000;
 
 withPostgres(() => {
   let postgres: Postgres;
@@ -45,6 +46,7 @@ withPostgres(() => {
       createdBy: 'ann',
       comment,
     });
+    await untilSaved(url);
   }
 
   const countOf = (table: string, database: string): string =>

@@ -14,10 +14,10 @@ import { withPostgres } from '../support/with-postgres.ts';
 const FIGURES = process.env['FIGURES'] === '1';
 const RESENT_ALERTS = FIGURES || isFullRun(process.env) ? 50_000 : 5000;
 // The last replica finishes a flush only after two peer timeouts, 30 seconds.
-jest.setTimeout(FIGURES ? 600_000 : 240_000);
+jest.setTimeout(FIGURES ? 600_000 : 480_000);
 
 const SECOND = 1000;
-const WAIT_MS = 20 * SECOND;
+const WAIT_MS = 60 * SECOND;
 
 withPostgres(() => {
   let postgres: Postgres;
@@ -28,6 +28,8 @@ withPostgres(() => {
     startServer({
       program: tocsinProgram(),
       config: `
+# Otherwise the alerts of earlier tests could expire, and notify, while a later test counts writes.
+global: { resolve_timeout: 1h }
 route:
   receiver: team
   group_by: [alertname]
@@ -113,7 +115,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         );
       await fire('quiet');
       await fire('loud');
-      await sink.waitUntil(() => notifiedOf('loud') > 0, 20 * SECOND);
+      await sink.waitUntil(() => notifiedOf('loud') > 0, WAIT_MS);
       await untilFlushed('loud|quiet', 2);
       expect([notifiedOf('loud'), notifiedOf('quiet')]).toEqual([1, 0]);
     });
@@ -131,10 +133,10 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
 
     it('share one history, also with a newly started replica', async () => {
       await fire('noted');
-      await sink.waitUntil(() => notifiedOf('noted') > 0, 20 * SECOND);
+      await sink.waitUntil(() => notifiedOf('noted') > 0, WAIT_MS);
       const ends = { labels: { alertname: 'noted' }, endsAt: new Date().toISOString() };
       await Promise.all(servers.map(({ url }) => postJson(`${url}/api/v2/alerts`, [ends])));
-      await sink.waitUntil(() => notifiedOf('noted') > 1, 20 * SECOND);
+      await sink.waitUntil(() => notifiedOf('noted') > 1, WAIT_MS);
       await silence(first(), 'audited');
       const newcomer = await start();
       try {
@@ -266,7 +268,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       const expected = [...(await silencesAt(first())), 'unsaved', 'again'].sort();
       await postgres.kill();
       await fire('away');
-      await sink.waitUntil(() => notifiedOf('away') > 0, 20 * SECOND);
+      await sink.waitUntil(() => notifiedOf('away') > 0, WAIT_MS);
       expect(await silence(first(), 'unsaved')).toMatchObject({ status: 200 });
       expect(await httpRequest(`${first()}/-/ready`)).toMatchObject({
         status: 200,

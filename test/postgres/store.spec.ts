@@ -1,5 +1,5 @@
-import { setImmediate } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import pg from 'pg';
 import { NodeClock } from '../../src/base/node/node-clock.ts';
 import { MemoryLogger } from '../../src/base/testing/memory-logger.ts';
 import { ACKNOWLEDGEMENT_KIND } from '../../src/on-call/acknowledgements/acknowledgement-kind.ts';
@@ -18,8 +18,6 @@ import { storeContract } from '../../src/state/testing/store-contract.ts';
 import { Bouncer } from '../support/pgbouncer.ts';
 import { Postgres } from '../support/postgres.ts';
 import { withPostgres } from '../support/with-postgres.ts';
-
-jest.setTimeout(60_000);
 
 let postgres: Postgres;
 let bouncer: Bouncer;
@@ -76,20 +74,21 @@ withPostgres(() => {
     });
 
     it('misses no transaction when commits are out of order', async () => {
-      const name = newDatabase();
-      const database = open(postgres.url(name));
+      const url = postgres.url(newDatabase());
+      const database = open(url);
       const write = { replica: replica('a'), beat: 1, ...nothing };
       await database.write(write);
       const { mark } = await database.read(undefined, undefined);
-      const text = `BEGIN; SELECT pg_current_xact_id(); SELECT pg_sleep(2);
-      INSERT INTO tocsin.record(kind, id, version, expires, body) VALUES ('silence', 'slow', 1, 1, ''); COMMIT`;
-      const slow = postgres.sqlLater(text, name);
-      const begun = `SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND backend_xid IS NOT NULL`;
-      while (postgres.sql(begun, name) === '0') await setImmediate();
+      const slow = new pg.Client(url);
+      await slow.connect();
+      await slow.query('BEGIN; SELECT pg_current_xact_id()');
       await database.write({ ...write, beat: 2, records: [sharedSilence(aSilence('quick'))] });
       const first = await database.read(mark, undefined);
       expect(first.records.map(({ id }) => id)).toEqual(['quick']);
-      await slow;
+      await slow.query(
+        `INSERT INTO tocsin.record(kind, id, version, expires, body) VALUES ('silence', 'slow', 1, 1, ''); COMMIT`,
+      );
+      await slow.end();
       const second = await database.read(first.mark, undefined);
       expect(second.records.map(({ id }) => id)).toEqual(['quick', 'slow']);
       await database.close();
