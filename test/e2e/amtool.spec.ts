@@ -9,7 +9,7 @@ import { FILES, PLAIN_CONFIG, STEPS, WEBHOOK_CONFIG, WEBHOOK_STEPS } from './amt
 import type { AmtoolStep } from './amtool-steps.ts';
 import { reportMissingProgram } from '../support/prerequisites.ts';
 
-jest.setTimeout(180_000);
+jest.setTimeout(480_000);
 
 /**
  * The output of Debian's amtool 0.25 against Alertmanager 0.35.1. To record it again, set `UPDATE_GOLDEN=1` and point

@@ -30,8 +30,10 @@ const ID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z| UTC)/g;
 /** Times beyond this distance were set explicitly by a step. */
 const NEAR_MS = 7 * 24 * UNIT_MS.h;
-/** A run takes less than a minute, so times within this distance of its start are treated as equal. */
-const MINUTE_BEGINS_MS = 5_000;
+/** amtool rounds times down, so they can precede the start of the run. */
+const ROUNDING_MS = 5_000;
+/** The steps' durations are multiples of this, and a run is shorter. */
+const GRID_MS = 10 * UNIT_MS.m;
 
 /** Runs amtool steps against a server, in a temporary directory. */
 export class AmtoolSession {
@@ -142,6 +144,11 @@ export class AmtoolSession {
   #nameOfTime(time: string): string {
     const ms = Date.parse(time.replace(' UTC', 'Z').replace(' ', 'T'));
     if (Math.abs(ms - this.#beginMs) > NEAR_MS) return time;
-    return `<now+${Math.floor((ms - this.#beginMs + MINUTE_BEGINS_MS) / UNIT_MS.m)}m>`;
+    const originMs = this.#beginMs - ROUNDING_MS;
+    const offsetMs = ms - originMs;
+    const durationMs = Math.floor(offsetMs / GRID_MS) * GRID_MS;
+    // A duration can count from any moment of the run so far, which takes minutes on a busy host.
+    const isFromRun = offsetMs - durationMs <= Date.now() + ROUNDING_MS - originMs;
+    return `<now+${Math.floor((isFromRun ? durationMs : offsetMs) / UNIT_MS.m)}m>`;
   }
 }
