@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it } from '@jest/globals';
-import { simpleParser } from 'mailparser';
+import { type ParsedMail, simpleParser } from 'mailparser';
 import { type SmtpServer, startSmtpServer } from '../../src/receivers/testing/smtp-server.ts';
 import { InteropCluster } from '../interop/cluster.ts';
 import { WAIT_MS } from '../interop/replica.ts';
@@ -19,7 +19,8 @@ groups:
   - name: storage
     rules:
       - alert: KubePersistentVolumeFillingUpWithinTheNextFourHours
-        expr: volume_full == 1
+        # A scrape that times out on a busy host must not resolve the alert.
+        expr: last_over_time(volume_full[10m]) == 1
         labels:
           severity: critical
           team: 数据库
@@ -62,11 +63,24 @@ scrape_configs:
 }
 
 function startExporter(full: ReadonlySet<string>): Promise<Server> {
+  const known = new Set<string>();
+  const sampleOf = (volume: string): string =>
+    `volume_full{volume="${volume}"} ${Number(full.has(volume))}\n`;
   const server = createServer((_, response) => {
+    for (const volume of full) known.add(volume);
     response.writeHead(200, { 'Content-Type': 'text/plain; version=0.0.4' });
-    response.end(Array.from(full, (volume) => `volume_full{volume="${volume}"} 1\n`).join(''));
+    response.end(Array.from(known, sampleOf).join(''));
   });
   return new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(server)));
+}
+
+/** Parsing every email at each poll would occupy a core. */
+const parsedMails = new Map<string, Promise<ParsedMail>>();
+
+function parseMail(data: string): Promise<ParsedMail> {
+  const parsed = parsedMails.get(data) ?? simpleParser(data);
+  parsedMails.set(data, parsed);
+  return parsed;
 }
 
 /** For each channel and volume, the statuses that were delivered, without immediate repetitions. */
@@ -74,7 +88,7 @@ async function deliveries(
   cluster: InteropCluster,
   smtp: SmtpServer,
 ): Promise<Record<string, string>> {
-  const emails = await Promise.all(smtp.mails.map(({ data }) => simpleParser(data)));
+  const emails = await Promise.all(smtp.mails.map(({ data }) => parseMail(data)));
   const all = [
     ...cluster.sink.deliveries.map(({ payload }) => [
       'webhook',
@@ -218,7 +232,10 @@ describeWithProgram('three replicas fed by a real Prometheus', 'prometheus', com
         await notified('resolved', after);
 
         await expectComplete([...before, ...brief, ...after]);
-        expect(await getJson(`${returned.server.url}/api/v2/alerts`)).toEqual([]);
+        // Another replica may have notified before this one has received the resolutions.
+        const hasNoAlerts = async (): Promise<boolean> =>
+          ((await getJson(`${returned.server.url}/api/v2/alerts`)) as unknown[]).length === 0;
+        await eventually(hasNoAlerts, 'no alerts on the restarted replica', WAIT_MS);
       }),
     240_000,
   );

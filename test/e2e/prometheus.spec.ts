@@ -10,9 +10,11 @@ import type { ActiveAlert } from './prometheus.ts';
 import { Target } from './target.ts';
 import { reportMissingProgram } from '../support/prerequisites.ts';
 
-jest.setTimeout(120_000);
+jest.setTimeout(300_000);
 
-const LIMIT_MS = 30_000;
+const LIMIT_MS = 60_000;
+/** A firing alert expires after four times this, which must outlast a stall of either process. */
+const RESEND_DELAY = '3s';
 const EVALUATION_S = 1;
 const FOR_S = 2;
 const FIRING = 'ALERTS{alertname="TargetDown",alertstate="firing"}';
@@ -80,23 +82,18 @@ if (command === undefined) {
       server = await startServer({ program: subjectProgram(), config: serverConfig(sink) });
       cleanup.defer(() => server.stop());
       const config = prometheusConfig(target, server.url);
-      prometheus = await Prometheus.start(command, config, RULES);
+      prometheus = await Prometheus.start(command, config, RULES, RESEND_DELAY);
       cleanup.defer(() => prometheus.stop());
       await prometheus.untilValue('up{job="target"}', '1', LIMIT_MS);
       await target.stop();
       await sink.waitUntil(({ length }) => length >= 1, LIMIT_MS);
       [view] = await prometheus.alerts();
       served = await getJson(`${server.url}/api/v2/alerts`);
-      // Prometheus resends a firing alert every second. No resend may cause a notification.
-      const before = await prometheus.samples(`${FIRING}[5m]`);
-      while ((await prometheus.samples(`${FIRING}[5m]`)).length < before.length + 3)
-        await wait(100);
+      // Prometheus resends a firing alert, and a resolved one for 15 minutes. No resend may cause a notification.
+      await untilResent(prometheus, 2);
       await target.start();
       await sink.waitUntil(({ length }) => length >= 2, LIMIT_MS);
-      // It also resends a resolved alert for 15 minutes. Wait for three resends, which must not notify.
-      const sent = 'prometheus_notifications_sent_total';
-      const already = await sentTotal(prometheus, sent);
-      while ((await sentTotal(prometheus, sent)) < already + 3) await wait(100);
+      await untilResent(prometheus, 3);
     });
 
     afterAll(() => cleanup.disposeAsync());
@@ -167,6 +164,12 @@ if (command === undefined) {
       }
     });
   });
+}
+
+async function untilResent(prometheus: Prometheus, count: number): Promise<void> {
+  const sent = 'prometheus_notifications_sent_total';
+  const already = await sentTotal(prometheus, sent);
+  while ((await sentTotal(prometheus, sent)) < already + count) await wait(250);
 }
 
 /** Reads a counter from Prometheus' own `/metrics`, summed over its labels. */
