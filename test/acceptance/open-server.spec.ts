@@ -56,6 +56,7 @@ it('keeps its passwords if the web configuration file is empty after a restart',
 it('warns about an ignored document in the web configuration', async () => {
   files.write('ignored.yml', '{}\n---\nbasic_auth_users: {}\n');
   const server = await start([`--web.config.file=${join(files.directory, 'ignored.yml')}`]);
+  await logs(server, 'document_ignored');
   expect(server.program.output).toMatch(
     /level=WARN .* code=document_ignored location=\S+ignored.yml:2/,
   );

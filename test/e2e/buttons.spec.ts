@@ -167,6 +167,8 @@ async function runTrial(flags: readonly string[]): Promise<void> {
     await startReplica(cluster);
   }
   await untilReplicated(4);
+  // The listener confirms a press after it has replicated it, and the kill would lose that confirmation.
+  for (const name of ['Restart1', 'Restart2', 'Restart3']) await untilConfirmed(name);
 
   await cluster.kill(await findListener());
   await presses.get('Killed')?.();

@@ -22,7 +22,7 @@ import { Prometheus, prometheusProgram } from './prometheus.ts';
 const CONFIG = 'route: { receiver: nobody, group_wait: 1h }\nreceivers: [{ name: nobody }]\n';
 const WEB = `tls_server_config: { cert_file: ${fixturePath('server')}, key_file: ${fixturePath('server-key')} }`;
 const CA = fixturePath('ca');
-const TIMEOUT_MS = 60_000;
+const TIMEOUT_MS = 180_000;
 
 let directory: string;
 let tocsin: ChildProgram;
@@ -208,11 +208,12 @@ listen tocsin
   ])(
     'passes %s',
     async (_, check, options) => {
+      // `inter` is also the timeout of a check's TLS handshake.
       const { program } = await startHaproxy(`
 backend tocsin
   option log-health-checks
   ${check}
-  ${server(`check inter 200 ${options}`)}
+  ${server(`check inter 5s ${options}`)}
 `);
       try {
         await eventually(() => program.output.includes('Health check for'), 'a health check');

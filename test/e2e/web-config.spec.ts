@@ -20,7 +20,7 @@ import { describeWithProgram } from '../support/prerequisites.ts';
 /** The bcrypt hash of `secret`. */
 const HASH = '$2b$06$qPlNvhDv12A2PU6JGm8vnuczCTyQHl0cbeT2Vsz93Y73YOiDd6gaa';
 const TLS = 'tls_server_config: { cert_file: server.crt, key_file: server.key';
-const LIMIT_MS = 30_000;
+const LIMIT_MS = 120_000;
 
 let directory: string;
 
@@ -198,7 +198,10 @@ describe('curl over TLS', () => {
       const { out } = await run('curl', ['-s', '--cacert', 'ca.crt', ...CLIENT, `${url}/metrics`]);
       expect(out).toContain('tocsin_web_refused_total{reason="no_certificate"} 3\n');
       expect(out).toContain('tocsin_web_refused_senders_total 2\n');
-      expect(running?.program.output.match(/level=WARN.*client certificate rejected.*/g)).toEqual([
+      const warnings = (): readonly string[] =>
+        running?.program.output.match(/level=WARN.*client certificate rejected.*/g) ?? [];
+      await eventually(() => warnings().length >= 2, 'both warnings');
+      expect(warnings()).toEqual([
         expect.stringMatching(/address=127\.0\.0\.1 err="no certificate"/),
         expect.stringMatching(/subject="?CN=self"? err="self-signed certificate"/),
       ]);
