@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, jest } from '@jest/globals';
+import { messageOf } from '../../src/base/errors.ts';
 import { Connection } from '../../src/state/postgres/connection.ts';
 import { parseDatabaseUrl } from '../../src/state/postgres/database-url.ts';
 import { eventually } from '../support/eventually.ts';
@@ -108,8 +109,10 @@ withPostgres(() => {
     const restore = (): Promise<boolean> =>
       run('pg_restore').then(
         () => true,
-        (error: Error) =>
-          error.message.includes('deadlock detected') ? false : Promise.reject(error),
+        (error: unknown) => {
+          if (messageOf(error).includes('deadlock detected')) return false;
+          throw error;
+        },
       );
     await eventually(restore, 'the restore', WAIT_MS);
     await eventually(async () => countOf('record', 'restored') === '2', 'both silences', WAIT_MS);
