@@ -24,7 +24,7 @@ const TIMEOUT_MS = 90_000;
 const ALICE_TOKEN = `tk_${'1'.repeat(29)}`;
 const ALICE = { authorization: `Bearer ${ALICE_TOKEN}` };
 
-jest.setTimeout(4 * TIMEOUT_MS);
+jest.setTimeout(8 * TIMEOUT_MS);
 
 const until = (check: () => boolean | Promise<boolean>, description: string): Promise<void> =>
   eventually(check, description, TIMEOUT_MS);

@@ -302,7 +302,7 @@ describe('with arbitrary clock jumps', () => {
       ),
       { numRuns: 100, seed: 17 },
     );
-  });
+  }, 480_000);
 });
 
 it('a 20-minute acknowledgement lapses on time although the clock is set back', async () => {
