@@ -1,6 +1,6 @@
 import { type Role, ROLES } from '../contract/roles.ts';
 import { implies, impliesAll, pinnedValues } from '../labels/matchers/implication.ts';
-import { type Matcher, matchesAll } from '../labels/matchers/matcher.ts';
+import { createMatcher, type Matcher, matchesAll } from '../labels/matchers/matcher.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { Grant } from './schema.ts';
 
@@ -71,6 +71,24 @@ export class Permissions {
   conflictsOf(matchers: readonly Matcher[]): readonly Matcher[] {
     const conflicts = this.#scopes.map((scope) => conflicting(matchers, scope));
     return conflicts.some(({ length }) => length === 0) ? [] : [...new Set(conflicts.flat())];
+  }
+
+  /** The labels of an alert that contradict the grants, such as `team="db"`. They tell the client whom to ask. */
+  ownerOf(labels: Pairs): string {
+    const matchers = labels.names.map((name) => createMatcher('=', name, labels.get(name)));
+    return this.conflictsOf(matchers).join(', ');
+  }
+
+  /**
+   * The matchers that bring `matchers` into the scope of the first grant that they do not contradict. With `labels`, that
+   * grant must cover them. Empty without such a grant, because the silence would mute nothing, or not the intended alert.
+   */
+  missingFrom(matchers: readonly Matcher[], labels?: Pairs): readonly Matcher[] {
+    if (this.coversMatchers(matchers)) return [];
+    const scope = this.#scopes
+      .filter((each) => labels === undefined || matchesAll(each, labels))
+      .find((each) => conflicting(matchers, each).length === 0);
+    return scope?.filter((required) => !implies(matchers, required)) ?? [];
   }
 
   /**

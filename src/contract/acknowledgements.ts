@@ -15,6 +15,7 @@ import {
   string,
   timestamp,
 } from './schema.ts';
+import { outOfScopeSchema } from './scope.ts';
 
 const MAX_ALERTS = 10_000;
 /** A selection in the web UI can span many acknowledgements. */
@@ -113,6 +114,7 @@ export const acknowledgedAlertSchema = model(
     summary: optional(string(), 'As in `AlertView`.'),
     object: optional(string(), 'As in `AlertView`.'),
     reporterLabels: optional(array(string()), 'As in `AlertView`.'),
+    outOfScope: optional(outOfScopeSchema),
     startsAt: timestamp(),
     included: flag('It joined the incident after the acknowledgement.'),
     reassigned: optional(reassignedSchema),

@@ -11,6 +11,7 @@ import {
   string,
   timestamp,
 } from './schema.ts';
+import { outOfScopeSchema } from './scope.ts';
 
 /** An alert is either active or in one or more of the other states. */
 export const ALERT_STATES = ['active', 'silenced', 'inhibited', 'muted'] as const;
@@ -64,6 +65,7 @@ export const alertViewSchema = model(
       'In `/alerts/group`: it counts as `undelivered` or `omitted` for a receiver.',
     ),
     inIncident: flag('Its group escalates, so an acknowledgement of it can set `includeNew`.'),
+    outOfScope: optional(outOfScopeSchema),
   }),
 );
 export type AlertView = Infer<typeof alertViewSchema>;

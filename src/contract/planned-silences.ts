@@ -10,6 +10,7 @@ import {
   string,
   timestamp,
 } from './schema.ts';
+import { silenceOutOfScope } from './scope.ts';
 
 /** The controller validates the keys with the schema of the extensions file, which needs the matcher parser. */
 export const plannedRequest = described(
@@ -42,6 +43,7 @@ export const plannedSilenceViewSchema = model(
     timeIntervals: optional(array(string()), 'The time intervals during which it recurs.'),
     comment: string(),
     createdBy: string(),
+    outOfScope: silenceOutOfScope(),
     next: array(
       plannedOccurrenceSchema,
       'At most two current or upcoming occurrences within a year.',

@@ -18,6 +18,7 @@ import {
   string,
   timestamp,
 } from './schema.ts';
+import { silenceOutOfScope } from './scope.ts';
 
 export const SILENCE_STATES = ['active', 'pending', 'expired'] as const;
 export type SilenceState = (typeof SILENCE_STATES)[number];
@@ -55,6 +56,10 @@ export const previewRequest = z.object({
   seen: described(
     z.optional(seenAlerts),
     'The `GET /alerts` parameters of the list that the user is viewing.',
+  ),
+  labels: described(
+    z.optional(z.record(labelName, labelValue)),
+    'The alert to silence. `missing` then comes from a grant that covers it.',
   ),
 });
 export type PreviewRequest = Infer<typeof previewRequest>;
@@ -105,6 +110,7 @@ export const silenceViewSchema = model('SilenceView', 'A silence.', () => ({
   startsAt: timestamp(),
   endsAt: timestamp(),
   updatedAt: timestamp(),
+  outOfScope: silenceOutOfScope(),
   createdBy: string(),
   comment: string(),
   annotations: labels(),
@@ -170,6 +176,11 @@ export const previewResponseSchema = model(
     forbidden: flag(
       'The grants of the client or `silence_rules.require_one_of` reject the matchers.',
     ),
+    missing: optional(
+      array(matcherViewSchema),
+      'The matchers to add, to bring the silence into the scope of the client.',
+    ),
+    owner: optional(string(), 'The matchers that contradict its grants, such as `team="db"`.'),
     addresses: optional(
       array(machineAddressSchema),
       'Set if the matchers select a whole node or instance: its other addresses that the client may silence.',

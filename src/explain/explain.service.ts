@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../alerts/alert-store.ts';
+import type { Alert } from '../alerts/alert.ts';
 import { StateCompleteness } from '../alerts/completeness/state-completeness.ts';
 import { Clock } from '../base/clock.ts';
 import { CodedError } from '../base/errors.ts';
@@ -51,7 +52,10 @@ export class ExplainService {
   ) {}
 
   /** @throws CodedError `invalid`, `not_found`, `unavailable` */
-  async explain(request: ExplainRequest): Promise<ExplainResponse> {
+  async explain(
+    request: ExplainRequest,
+    scopeOf?: (alert: Alert) => Pick<ExplainResponse, 'outOfScope'> | undefined,
+  ): Promise<ExplainResponse> {
     const labels = await this.#labelsOf(request);
     const source = {
       groups: this.groups.memoized(),
@@ -72,7 +76,7 @@ export class ExplainService {
       labelsOf: (fingerprints) => this.#knownLabels(fingerprints),
     });
     const response = { ...explained, ...inhibition };
-    if (response.fires) return response;
+    if (response.fires) return { ...response, ...(source.alert && scopeOf?.(source.alert)) };
     const forecast = await this.timelines.forecast(labels, source.groups);
     return { ...response, forecast, ...(await this.#candidates(labels)) };
   }

@@ -65,6 +65,11 @@ export class Caller {
     return this.#scope !== undefined;
   }
 
+  /** Undefined unless the client may act on some alerts, but not on all. */
+  get responderScope(): Permissions | undefined {
+    return this.permissions?.has('responder') === true ? this.#scope : undefined;
+  }
+
   /** The author to store. With `access`, the verified name replaces the claimed one, but tokens act for others. */
   author(claimed: string): string {
     if (this.permissions === undefined || this.identity === undefined) return claimed;
@@ -110,12 +115,18 @@ export class Caller {
   /** Checks that the client may edit or expire a stored silence. `name` is its ID or name. */
   checkStoredSilence(name: string, matcherSets: MatcherSets): void {
     const scope = this.#scope;
-    if (scope === undefined) return;
-    if (this.#compile(matcherSets).every((matchers) => scope.coversMatchers(matchers))) return;
+    if (scope === undefined || this.#coversStored(scope, matcherSets)) return;
     throw this.#reject(
       403,
       `silence ${JSON.stringify(name)} is outside your scope: you can change only silences with ${scope.describeMissing()}`,
     );
+  }
+
+  /** Flags the view of a silence that `checkStoredSilence` would reject for a responder. */
+  markSilence<View>(view: View, matcherSets: MatcherSets): View & { readonly outOfScope?: true } {
+    const scope = this.responderScope;
+    const isOutside = scope !== undefined && !this.#coversStored(scope, matcherSets);
+    return { ...view, ...(isOutside && { outOfScope: true }) };
   }
 
   /** Whether the client may override a schedule with these matchers: it must be able to silence them. */
@@ -177,6 +188,15 @@ export class Caller {
   /** Undefined if the client may act on every alert. */
   get #scope(): Permissions | undefined {
     return this.permissions?.isUnscoped === false ? this.permissions : undefined;
+  }
+
+  /** A peer can store a pattern that does not compile here. Such a silence is in no scope. */
+  #coversStored(scope: Permissions, sets: MatcherSets): boolean {
+    try {
+      return this.#compile(sets).every((matchers) => scope.coversMatchers(matchers));
+    } catch {
+      return false;
+    }
   }
 
   #compile(sets: MatcherSets): readonly (readonly Matcher[])[] {

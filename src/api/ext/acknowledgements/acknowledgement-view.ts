@@ -11,6 +11,7 @@ import type { AcknowledgementView } from '../../../contract/acknowledgements.ts'
 import type { EscalationView } from '../../../on-call/escalation/escalation-view.ts';
 import { reassignedView } from '../../../explain/reassignments.ts';
 import { subjectFields } from '../../../explain/views.ts';
+import type { ScopeMarker } from '../../access/out-of-scope.ts';
 
 const MAX_LISTED_ALERTS = 20;
 
@@ -19,6 +20,7 @@ export function acknowledgementView(
   covered: ReadonlyMap<string, readonly Alert[]>,
   escalation: EscalationView | undefined,
   nowMs: number,
+  marker?: ScopeMarker,
 ): AcknowledgementView {
   const { id, by, via, comment, atMs, untilMs, endedAtMs, alerts, original, updates } =
     acknowledgement;
@@ -42,6 +44,7 @@ export function acknowledgementView(
     page: firing.slice(0, MAX_LISTED_ALERTS).map((alert) => ({
       fingerprint: alert.labels.fingerprint,
       labels: alert.labels.toRecord(),
+      ...marker?.alert(alert),
       ...subjectFields(alert),
       startsAt: toTimestamp(displayedStartOf(alert)),
       ...reassignedView([alert], escalation),

@@ -18,6 +18,7 @@ import { assigneeTest } from '../../../explain/reassignments.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
+import { ScopeMarker } from '../../access/out-of-scope.ts';
 import { acknowledgementState, Audit } from '../../audit/audit.ts';
 import {
   type AcknowledgementsResponse,
@@ -70,11 +71,13 @@ export class AcknowledgementsController {
   })
   list(
     @Query({ schema: listQuery }) { state }: z.infer<typeof listQuery>,
+    @CurrentCaller() caller: Caller,
   ): AcknowledgementsResponse {
     const covered = this.service.coveredAlerts();
     const { escalation } = this.groups.current;
+    const marker = ScopeMarker.for(caller, escalation);
     const views = Array.from(this.acknowledgements.all, (each) =>
-      acknowledgementView(each, covered, escalation, this.clock.now()),
+      acknowledgementView(each, covered, escalation, this.clock.now(), marker),
     );
     return {
       forMs: this.config.current.acknowledgeForMs,

@@ -8,7 +8,6 @@ import {
   groupAlertsResponseSchema,
 } from '../../../contract/alerts.ts';
 import { type GroupDetail, groupDetailSchema } from '../../../contract/groups.ts';
-import { Pairs } from '../../../labels/pairs.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { Endpoint } from '../../http/endpoint.ts';
@@ -16,7 +15,6 @@ import { type ETagReply, NOT_MODIFIED, withETag } from '../common/etag.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { countParam, singleParam } from '../common/query-params.ts';
 import { HISTORY_UNAVAILABLE } from '../history/history-errors.ts';
-import { isOwnPage } from '../sources/own-page.ts';
 import { alertListQuery } from './alert-list-query.ts';
 import { AlertsService } from './alerts.service.ts';
 
@@ -58,11 +56,14 @@ export class AlertsController {
   })
   async list(
     @Query({ schema: listQuery }) query: z.infer<typeof listQuery>,
+    @CurrentCaller() caller: Caller,
     @Headers('if-none-match') ifNoneMatch: string | undefined,
     @Res({ passthrough: true }) reply: ETagReply,
   ): Promise<Buffer | undefined> {
     const list = await this.alerts.cachedList(query);
-    const response = await this.slices.run(this.alerts.groupsPage(list, query, query.alerts));
+    const response = await this.slices.run(
+      this.alerts.groupsPage(list, query, query.alerts, caller),
+    );
     return this.slices.run(withETag(response, ifNoneMatch, reply));
   }
 
@@ -75,11 +76,12 @@ export class AlertsController {
   })
   async groupAlerts(
     @Query({ schema: groupAlertsQuery }) query: z.infer<typeof groupAlertsQuery>,
+    @CurrentCaller() caller: Caller,
     @Headers('if-none-match') ifNoneMatch: string | undefined,
     @Res({ passthrough: true }) reply: ETagReply,
   ): Promise<Buffer | undefined> {
     const list = await this.alerts.cachedList(query);
-    const response = await this.slices.run(this.alerts.groupAlerts(list, query.id, query));
+    const response = await this.slices.run(this.alerts.groupAlerts(list, query.id, query, caller));
     return this.slices.run(withETag(response, ifNoneMatch, reply));
   }
 
@@ -90,14 +92,12 @@ export class AlertsController {
     response: alertDetailSchema,
     errors: { 404: 'The alert is not firing or, with `past`, is unknown.', ...HISTORY_UNAVAILABLE },
   })
-  async get(
+  get(
     @Param('fingerprint') fingerprint: string,
     @Query({ schema: alertQuery }) { past }: z.infer<typeof alertQuery>,
     @CurrentCaller() caller: Caller,
   ): Promise<AlertDetail> {
-    const detail = await this.alerts.alert(fingerprint, past === 'true');
-    const isOwn = isOwnPage({ annotations: Pairs.of(detail.annotations) }, caller);
-    return isOwn ? { ...detail, isOwnPage: true } : detail;
+    return this.alerts.alert(fingerprint, past === 'true', caller);
   }
 
   @Get('groups/:id')

@@ -7,6 +7,10 @@ import {
   type ExplainResponse,
   explainResponseSchema,
 } from '../../../contract/explain.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
+import type { Caller } from '../../access/caller.ts';
+import { CurrentCaller } from '../../access/current-caller.decorator.ts';
+import { ScopeMarker } from '../../access/out-of-scope.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint, type EndpointOptions } from '../../http/endpoint.ts';
 import { parseField } from '../common/errors.ts';
@@ -29,24 +33,32 @@ const EXPLAIN_ENDPOINT: EndpointOptions = {
 
 @ExtController('explain')
 export class ExplainController {
-  constructor(private readonly service: ExplainService) {}
+  constructor(
+    private readonly service: ExplainService,
+    private readonly groups: ActiveGroups,
+  ) {}
 
   @Get()
   @Endpoint(EXPLAIN_ENDPOINT)
   get(
     @Query({ schema: explainQuery }) { label, fingerprint }: z.infer<typeof explainQuery>,
+    @CurrentCaller() caller: Caller,
   ): Promise<ExplainResponse> {
     const labels =
       label.length === 0
         ? undefined
         : parseField('invalid label', () => parseLabelArguments(label));
-    return this.service.explain({ labels, fingerprint });
+    return this.post({ labels, fingerprint }, caller);
   }
 
   @Post()
   @HttpCode(200)
   @Endpoint({ ...EXPLAIN_ENDPOINT, bodyLimits: EXT_BODY })
-  post(@Body({ schema: explainRequest }) body: ExplainRequest): Promise<ExplainResponse> {
-    return this.service.explain(body);
+  post(
+    @Body({ schema: explainRequest }) body: ExplainRequest,
+    @CurrentCaller() caller: Caller,
+  ): Promise<ExplainResponse> {
+    const marker = ScopeMarker.for(caller, this.groups.current.escalation);
+    return this.service.explain(body, (alert) => marker?.alert(alert));
   }
 }

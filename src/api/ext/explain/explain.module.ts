@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ExplainModule } from '../../../explain/explain.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { ExplainController } from './explain.controller.ts';
 
-@Module({ imports: [ExplainModule], controllers: [ExplainController] })
+@Module({ imports: [ExplainModule, GenerationModule], controllers: [ExplainController] })
 export class ExplainApiModule {}

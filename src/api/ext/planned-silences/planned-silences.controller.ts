@@ -30,8 +30,9 @@ export class PlannedSilencesController {
     role: 'viewer',
     response: plannedSilencesResponseSchema,
   })
-  async list(): Promise<PlannedSilencesResponse> {
-    return { planned: await this.service.list() };
+  async list(@CurrentCaller() caller: Caller): Promise<PlannedSilencesResponse> {
+    const planned = await this.service.list();
+    return { planned: planned.map((each) => caller.markSilence(each, [each.matchers])) };
   }
 
   @Put('named/:name')

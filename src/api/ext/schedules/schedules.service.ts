@@ -17,6 +17,7 @@ import type { Roster } from '../../../on-call/schedules/roster.ts';
 import type { Schedule } from '../../../on-call/schedules/schedule.ts';
 import { swapIds } from '../../../on-call/schedules/swaps.ts';
 import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { Pairs } from '../../../labels/pairs.ts';
 import type { Caller } from '../../access/caller.ts';
 import type {
   FeedsResponse,
@@ -71,6 +72,7 @@ export class SchedulesService {
         ...scheduleChecks(this.notices.checks(schedule)),
         ...(schedule.config.pageLabels && { pageLabels: pageLabels(schedule.config.pageLabels) }),
         ...(schedule.config.anyResponderCanPage === true && { anyResponderCanPage: true }),
+        ...(isPageOutOfScope(schedule.config, caller) && { pageOutOfScope: {} }),
         canOverride: caller.mayOverride(schedule.config.matchers),
       });
     }
@@ -156,4 +158,9 @@ export function scheduleNamed(roster: Roster, name: string): Schedule {
   const schedule = roster.schedules.get(name);
   if (schedule !== undefined) return schedule;
   throw ApiError.withCode(404, `schedule ${JSON.stringify(name)} not found`);
+}
+
+function isPageOutOfScope(config: Schedule['config'], { responderScope }: Caller): boolean {
+  if (config.pageLabels === undefined || config.anyResponderCanPage === true) return false;
+  return responderScope?.coversAlert(Pairs.of(pageLabels(config.pageLabels))) === false;
 }

@@ -1,6 +1,6 @@
 import { Body, Get, Headers, HttpCode, Param, Post, Query, Res } from '@nestjs/common';
 import * as z from 'zod/mini';
-import { TimeSlices } from '../../../base/time-slices.ts';
+import { mapInSteps, TimeSlices } from '../../../base/time-slices.ts';
 import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
@@ -37,6 +37,7 @@ import {
   singleParam,
   textParam,
 } from '../common/query-params.ts';
+import { scopeAdvice } from './scope-advice.ts';
 import { SilenceSaver } from './silence-saver.ts';
 import { SilencesService } from './silences.service.ts';
 
@@ -71,6 +72,7 @@ export class SilencesController {
   async list(
     @Query({ schema: listQuery })
     { state, filter, search, sort, limit, offset }: z.infer<typeof listQuery>,
+    @CurrentCaller() caller: Caller,
     @Headers('if-none-match') ifNoneMatch: string | undefined,
     @Res({ passthrough: true }) reply: ETagReply,
   ): Promise<Buffer | undefined> {
@@ -82,7 +84,10 @@ export class SilencesController {
       limit,
       offset,
     });
-    return this.slices.run(withETag(response, ifNoneMatch, reply));
+    const page = await this.slices.run(
+      mapInSteps(response.page, (each) => caller.markSilence(each, each.matcherSets)),
+    );
+    return this.slices.run(withETag({ ...response, page }, ifNoneMatch, reply));
   }
 
   @Post()
@@ -110,8 +115,9 @@ export class SilencesController {
     response: silenceDetailSchema,
     errors: { 404: 'The silence does not exist.' },
   })
-  get(@Param('id') id: string): Promise<SilenceDetail> {
-    return this.service.get(id);
+  async get(@Param('id') id: string, @CurrentCaller() caller: Caller): Promise<SilenceDetail> {
+    const silence = await this.service.get(id);
+    return caller.markSilence(silence, silence.matcherSets);
   }
 
   @Post('preview')
@@ -122,11 +128,11 @@ export class SilencesController {
     bodyLimits: EXT_BODY,
     response: previewResponseSchema,
   })
-  preview(
+  async preview(
     @Body({ schema: previewRequest }) body: PreviewRequest,
     @CurrentCaller() caller: Caller,
   ): Promise<PreviewResponse> {
-    return this.service.preview(body, caller);
+    return { ...(await this.service.preview(body, caller)), ...scopeAdvice(body, caller) };
   }
 
   @Post('expire/preview')
