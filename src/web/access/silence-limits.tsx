@@ -1,10 +1,8 @@
 import type { ReactElement } from 'react';
-import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import { formatDuration, HOUR_MS } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
 import { WarningBox } from '../ui/warning-box.tsx';
-import { conflictsOf } from './grants.ts';
 import { usePermissions } from './use-permissions.ts';
 
 /** The usual ways to require a non-empty comment: `\S`, `.+`, `.*\S.*` and similar. */
@@ -18,22 +16,21 @@ export function useSilencePresets(): readonly number[] {
   return PRESETS_MS.filter((ms) => ms <= maxDurationMs);
 }
 
-/** The user's scope and the silence rules, above the silence form. `isForbidden` comes from the server's preview. */
+/** The user's scope and the silence rules, above the silence form. The props come from the server's preview. */
 export function SilenceLimits({
   isForbidden = false,
-  matchers = [],
+  owner,
 }: {
-  readonly matchers?: readonly Matcher[];
+  readonly owner?: string | undefined;
   readonly isForbidden?: boolean | undefined;
 }): ReactElement | null {
   const t = useT();
   const language = useLanguage();
   const { maxDurationMs, commentPattern, requireOneOf = [] } = useMe().data?.rules ?? {};
-  const { scopes, scopeText } = usePermissions();
-  const owner = conflictsOf(scopes, matchers).map(formatMatcher).join(', ');
+  const { scopeText } = usePermissions();
   const limits = [
     scopeText &&
-      (owner === ''
+      (owner === undefined || !isForbidden
         ? t('access.form.scope', { scope: scopeText })
         : t('access.form.owner', { owner })),
     maxDurationMs && t('access.form.duration', { time: formatDuration(maxDurationMs, language) }),

@@ -4,7 +4,6 @@ import type { AlertView } from '../../contract/alert-view.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import { AcknowledgeDialog } from '../acknowledgements/acknowledge-dialog.tsx';
 import type { TargetGroup } from '../acknowledgements/target-alerts.tsx';
-import { formatMatcher } from '../base/matchers.ts';
 import { settleEach } from '../base/settle-each.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { type AlertListing, alertsIn } from '../queries/alerts.ts';
@@ -30,17 +29,11 @@ export function useGroupAlerts(): (
   filter?: Pick<AlertListing, 'acknowledged'>,
 ) => Promise<readonly AlertView[]> {
   const { listing } = useContext(ListContext);
-  const { scopes, scopeText, denial } = usePermissions();
-  const filters = scopeText === undefined ? [[]] : scopes.map((scope) => scope.map(formatMatcher));
+  const { denial } = usePermissions();
   return async (group, filter) => {
     // A row with a single alert already has it.
-    if (group.counts.total === 1 && scopeText === undefined) return group.alerts;
-    // No filter selects the alerts that were reassigned to the user.
-    const alerts = await alertsIn(
-      { ...listing, ...filter },
-      group.id,
-      group.reassigned ? [[]] : filters,
-    );
+    const alerts =
+      group.counts.total === 1 ? group.alerts : await alertsIn({ ...listing, ...filter }, group.id);
     return alerts.filter((alert) => denial({ alerts: [alert] }) === undefined);
   };
 }

@@ -1,6 +1,5 @@
 import { createContext, useContext, useMemo } from 'react';
 import type { ReactElement } from 'react';
-import { withGrant } from '../access/grants.ts';
 import { usePermissions } from '../access/use-permissions.ts';
 import type { AlertGroup, AlertsResponse } from '../../contract/alerts.ts';
 import { isBroad } from '../base/matchers.ts';
@@ -104,13 +103,13 @@ export function SelectedGroups({
 function useGroupSilences(): (rows: readonly ChosenGroup[]) => Promise<readonly GroupSilence[]> {
   const t = useT();
   const { view, common } = useContext(ListContext);
-  const { scopes } = usePermissions();
   const silenceOf = async (group: AlertGroup): Promise<GroupSilence> => {
     const name = nameOfGroup(group, common) || t('alerts.noGroupLabels');
     const own = groupMatchers(view, group);
     if (own.every(isBroad)) throw new Error(t('silenceGroups.tooBroad', { name }));
-    const matchers = withGrant(scopes, own);
-    const preview = await fetchPreview({ matchers, limit: 0 });
+    const first = await fetchPreview({ matchers: own, limit: 0 });
+    const matchers = [...own, ...(first.missing ?? [])];
+    const preview = first.missing ? await fetchPreview({ matchers, limit: 0 }) : first;
     const unseen = Math.max(0, preview.alerts - group.counts.total);
     return { ...preview, id: group.id, key: randomId(), name, matchers, unseen };
   };

@@ -191,28 +191,19 @@ export function useGroupPages(
   });
 }
 
-/** A group's alerts that match any of the `scopes`, most severe and newest first. @throws ApiError */
-export async function alertsIn(
-  listing: AlertListing,
-  id: string,
-  scopes: readonly AlertSelection['filters'][],
-): Promise<readonly AlertView[]> {
+/** All alerts of a group, most severe and newest first. @throws ApiError */
+export async function alertsIn(listing: AlertListing, id: string): Promise<readonly AlertView[]> {
+  const query = { ...listingQuery({ ...listing, sort: 'severity' }), id, limit: MAX_PAGE_SIZE };
+  // Pages are fetched one after another, so an alert can be on two of them.
   const found = new Map<string, AlertView>();
-  for (const scope of scopes) {
-    const filters = [...listing.filters, ...scope];
-    const query = listingQuery({ ...listing, filters, sort: 'severity' });
-    for (let offset = 0; ; offset += MAX_PAGE_SIZE) {
-      const { counts, page } = await getJson<GroupAlertsResponse>(`${EXT}/alerts/group`, {
-        ...query,
-        id,
-        limit: MAX_PAGE_SIZE,
-        offset,
-      });
-      for (const alert of page) found.set(alert.fingerprint, alert);
-      if (page.length === 0 || offset + page.length >= counts.total) break;
-    }
+  for (let offset = 0; ; offset += MAX_PAGE_SIZE) {
+    const { counts, page } = await getJson<GroupAlertsResponse>(`${EXT}/alerts/group`, {
+      ...query,
+      offset,
+    });
+    for (const alert of page) found.set(alert.fingerprint, alert);
+    if (page.length === 0 || offset + page.length >= counts.total) return [...found.values()];
   }
-  return [...found.values()];
 }
 
 /** A time range, optionally limited to one cluster. */

@@ -43,7 +43,18 @@ const AFFECTED_QUERIES = {
   silences: ['alerts', 'alert', 'labels', 'silences', 'planned', 'explain', 'status'],
   flushes: ['alerts', 'alert', 'explain', 'history', 'health'],
   acknowledgements: ['alerts', 'alert', 'acknowledgements', 'explain'],
-  config: ['me', 'routes', 'planned', 'status', 'alerts', 'alert', 'explain', 'labels'],
+  config: [
+    'me',
+    'routes',
+    'planned',
+    'status',
+    'alerts',
+    'alert',
+    'explain',
+    'labels',
+    'silences',
+    'acknowledgements',
+  ],
 } as const satisfies Partial<Record<keyof ChangesResponse, readonly string[]>>;
 
 const CHANGES_QUERY = queryOptions({

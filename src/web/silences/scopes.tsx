@@ -1,7 +1,6 @@
 import type { ReactElement } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
-import { withGrant } from '../access/grants.ts';
-import { usePermissions } from '../access/use-permissions.ts';
+import { useWithinScope } from '../access/within-scope.ts';
 import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { usePreview } from '../queries/silences.ts';
@@ -26,13 +25,18 @@ export interface ScopesProps {
 /** Scope presets with their alert counts, and further labels for narrowing the silence. */
 export function Scopes({ alert, linked, draft, onChange }: ScopesProps): ReactElement {
   const t = useT();
-  const { scopes: granted } = usePermissions();
   const sample = usePreview({ matchers: linked, limit: SAMPLE_SIZE }).data?.page ?? [];
   const labels = alert?.labels;
-  const scopes = scopesOf(linked, {
+  const offered = scopesOf(linked, { labels, example: alert ?? sample[0] });
+  const sets = useWithinScope(
+    offered.map((scope) => scope.matchers),
     labels,
-    example: alert ?? sample[0],
-    complete: (matchers) => withGrant(granted, matchers, labels),
+  );
+  // The matchers of the user's scope can make two presets equal.
+  const scopes = offered.flatMap((scope, index) => {
+    const own = sets[index];
+    const isFirst = own && sets.findIndex((each) => each && sameMatchers(each, own)) === index;
+    return isFirst ? { ...scope, matchers: own } : [];
   });
   const matchers = matchersOfDraft(draft);
   const current = scopes.find((scope) => sameMatchers(matchers, scope.matchers));
