@@ -20,7 +20,7 @@ import { AcknowledgementNotes } from './acknowledgement-notes.tsx';
 import { HandoverDialog, nameOfAcknowledgement } from './handover-dialog.tsx';
 import { Inclusions } from './inclusions.tsx';
 
-type ShownAlert = Pick<AlertView, 'fingerprint' | 'labels'>;
+type ShownAlert = Pick<AlertView, 'fingerprint' | 'labels' | 'outOfScope'>;
 
 /** Renders nothing if the alert is already acknowledged. */
 export function AcknowledgeAlert({

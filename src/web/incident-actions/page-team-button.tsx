@@ -18,7 +18,7 @@ import { namesOf } from './names.ts';
 
 /** Renders nothing unless the schedule has `page_labels`. */
 export function PageTeamButton({
-  schedule: { name, pageLabels, anyResponderCanPage },
+  schedule: { name, pageLabels, pageOutOfScope },
 }: {
   readonly schedule: ScheduleView;
 }): ReactElement | null {
@@ -26,7 +26,7 @@ export function PageTeamButton({
   if (pageLabels === undefined) return null;
   return (
     <ActionButton
-      on={anyResponderCanPage ? {} : { alerts: [{ labels: pageLabels }] }}
+      on={{ group: { outOfScope: pageOutOfScope } }}
       className="button"
       onClick={() => showDialog(<PageDialog schedule={name} />)}
     >

@@ -45,11 +45,9 @@ describe('isOwnView', () => {
     ['its receiver', { receiver: 'db-pager' }, true],
     ['its name', { matchers: [equal('owner', 'db')] }, true],
     ['the team of its pages', { matchers: [equal('team', 'db-team')] }, true],
-    ['the scope', { matchers: [equal('env', 'test')] }, true],
     ['another label of its pages', { matchers: [equal('severity', 'critical')] }, false],
     ['another team', { matchers: [equal('team', 'web')] }, false],
   ])('with %s', (_, view, expected) => {
-    const scopes = [[], [equal('env', 'test')]];
-    expect(isOwnView({ name: 'View', matchers: [], ...view }, [DB], scopes)).toBe(expected);
+    expect(isOwnView({ name: 'View', matchers: [], ...view }, [DB])).toBe(expected);
   });
 });

@@ -1,7 +1,5 @@
 import type { SharedView } from '../../contract/page.ts';
 import type { ScheduleView } from '../../contract/schedules.ts';
-import { coversSilence } from '../access/grants.ts';
-import type { Matcher } from '../base/matchers.ts';
 
 type Schedule = Pick<ScheduleView, 'name' | 'members' | 'receivers' | 'pageLabels' | 'canOverride'>;
 
@@ -26,16 +24,14 @@ export function matchesSearch({ name, members }: Schedule, search: string): bool
   return [name, ...members].some((each) => each.toLowerCase().includes(wanted));
 }
 
-/** Whether a view selects the receiver or the team of one of the user's schedules, or only alerts in their scope. */
+/** Whether a view selects the receiver or the team of one of the user's schedules. */
 export function isOwnView(
   { matchers, receiver }: SharedView,
   schedules: readonly Schedule[],
-  scopes: readonly (readonly Matcher[])[],
 ): boolean {
   const values = matchers.flatMap(({ operator, value }) => (operator === '=' ? value : []));
   const isOfTeam = ({ name, receivers, pageLabels }: Schedule): boolean =>
     receivers.some((each) => each.receiver === receiver) ||
     values.some((value) => value === name || value === pageLabels?.['team']);
-  const limited = scopes.filter((scope) => scope.length > 0);
-  return schedules.some(isOfTeam) || coversSilence(limited, matchers);
+  return schedules.some(isOfTeam);
 }

@@ -59,7 +59,7 @@ function PlannedRow({ of }: { readonly of: PlannedSilenceView }): ReactElement {
       <ol className="planned-times" aria-label={t('planned.next')}>
         {next.map((time) => (
           <li key={time.id}>
-            <When name={name} matchers={matchers} of={time} />
+            <When planned={of} of={time} />
           </li>
         ))}
         {next.length === 0 && <li className="soft">{t('planned.never')}</li>}
@@ -70,12 +70,10 @@ function PlannedRow({ of }: { readonly of: PlannedSilenceView }): ReactElement {
 
 /** One occurrence, with a countdown and a skip button. */
 function When({
-  name,
-  matchers,
+  planned,
   of: { id, startsAt, endsAt, state, replacedBy = id },
 }: {
-  readonly name: string;
-  readonly matchers: PlannedSilenceView['matchers'];
+  readonly planned: PlannedSilenceView;
   readonly of: PlannedOccurrence;
 }): ReactElement {
   const t = useT();
@@ -98,7 +96,7 @@ function When({
         <span className="soft">
           {t('in')} <Countdown to={startsAt} />
         </span>
-        <SkipButton id={id} name={visibleText(name)} matchers={matchers}>
+        <SkipButton id={id} planned={planned}>
           {times}
         </SkipButton>
       </>
@@ -118,16 +116,15 @@ function When({
 /** `children` is the period of the occurrence. */
 function SkipButton({
   id,
-  name,
-  matchers,
+  planned,
   children,
 }: {
   readonly id: string;
-  readonly name: string;
-  readonly matchers: PlannedSilenceView['matchers'];
+  readonly planned: PlannedSilenceView;
   readonly children: ReactNode;
 }): ReactElement {
   const t = useT();
+  const name = visibleText(planned.name);
   const skip = async (): Promise<string> => {
     await expireSilences([id]);
     return t('planned.skippedNow', { name });
@@ -149,7 +146,7 @@ function SkipButton({
   );
   return (
     <ActionButton
-      on={{ matcherSets: [matchers] }}
+      on={{ silences: [planned] }}
       className="button button-small"
       onClick={() => showDialog(dialog)}
     >

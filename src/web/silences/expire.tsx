@@ -23,7 +23,7 @@ export function ExpireButton(props: ExpireProps): ReactElement {
   const t = useT();
   return (
     <ActionButton
-      on={{ matcherSets: silences.flatMap(({ matcherSets }) => matcherSets) }}
+      on={{ silences }}
       className={onDone ? 'button button-primary' : 'button button-small'}
       onClick={() => showDialog(<ExpireDialog {...props} />)}
     >

@@ -33,7 +33,7 @@ export function ExtendButton({ silence }: { readonly silence: SilenceView }): Re
   const extendOne = useAction(() => extend([silence.id]));
   return (
     <ActionButton
-      on={{ matcherSets: silence.matcherSets }}
+      on={{ silences: [silence] }}
       className="button button-small"
       title={t('extend.title')}
       onClick={({ detail: clicks }) => {

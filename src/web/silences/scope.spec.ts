@@ -33,15 +33,6 @@ describe('node and instance scopes', () => {
   it("are not offered while the exporter's labels are unknown", () => {
     expect(kinds(matchersOf({ job: 'kubelet', instance: 'a:10250' }))).toEqual([['group', 2]]);
   });
-
-  it("include the matchers of the user's grant", () => {
-    const team = matchersOf({ team: 'db' });
-    const scopes = scopesOf(matchersOf({ job: 'a', node: 'n', team: 'db' }), {
-      example: {},
-      complete: (matchers) => [...matchers, ...team],
-    });
-    expect(scopes.at(-1)?.matchers).toEqual(matchersOf({ node: 'n', team: 'db' }));
-  });
 });
 
 describe('silence scopes', () => {

@@ -24,8 +24,6 @@ interface ScopeOptions {
   readonly labels?: AlertView['labels'] | undefined;
   /** Any alert that has the linked labels. Without one, a machine cannot be told from the exporter that reports on it. */
   readonly example?: Pick<AlertView, 'reporterLabels'> | undefined;
-  /** Adds the matchers that the user's grant requires. */
-  readonly complete?: (matchers: readonly Matcher[]) => readonly Matcher[];
 }
 
 /**
@@ -34,20 +32,18 @@ interface ScopeOptions {
  */
 export function scopesOf(
   linked: readonly Matcher[],
-  { labels, example, complete = (matchers) => matchers }: ScopeOptions = {},
+  { labels, example }: ScopeOptions = {},
 ): readonly Scope[] {
   const name = linked.find((one) => one.name === 'alertname' && one.operator === '=');
   const similar = linked.filter((one) => SIMILAR_LABELS.includes(one.name));
   const scopes: Scope[] = [];
-  if (labels !== undefined) scopes.push({ kind: 'alert', matchers: complete(matchersOf(labels)) });
+  if (labels !== undefined) scopes.push({ kind: 'alert', matchers: matchersOf(labels) });
   scopes.push({ kind: 'group', matchers: linked });
   if (name !== undefined) {
-    if (similar.length > 1) scopes.push({ kind: 'similar', matchers: complete(similar) });
-    scopes.push({ kind: 'name', name: name.value, matchers: complete([name]) });
+    if (similar.length > 1) scopes.push({ kind: 'similar', matchers: similar });
+    scopes.push({ kind: 'name', name: name.value, matchers: [name] });
   }
-  if (example !== undefined)
-    for (const scope of machineScopes(linked, example.reporterLabels))
-      scopes.push({ ...scope, matchers: complete(scope.matchers) });
+  if (example !== undefined) scopes.push(...machineScopes(linked, example.reporterLabels));
   return scopes.filter(
     ({ matchers }, index) =>
       !scopes.slice(0, index).some((one) => sameMatchers(one.matchers, matchers)),

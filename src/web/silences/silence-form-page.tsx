@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
-import { withGrant } from '../access/grants.ts';
 import { usePermissions } from '../access/use-permissions.ts';
+import { useWithinScope } from '../access/within-scope.ts';
 import type { HashRoute } from '../base/hash-route.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { useAlert } from '../queries/alerts.ts';
@@ -17,7 +17,7 @@ import './silences.css';
 export function SilenceFormPage({ route }: { readonly route: HashRoute }): ReactElement {
   const t = useT();
   const me = useMe();
-  const { scopes: granted, denial } = usePermissions();
+  const { denial } = usePermissions();
   const { creator } = usePreferences();
   // Incremented by "Start over" to remount the form.
   const [attempt, setAttempt] = useState(0);
@@ -25,27 +25,25 @@ export function SilenceFormPage({ route }: { readonly route: HashRoute }): React
   const silence = useSilence(id);
   const fingerprint = route.params.get('alert') ?? '';
   const alert = useAlert(fingerprint, true);
+  const origin = fingerprint === '' ? undefined : (alert.data ?? undefined);
+  const labels = origin?.labels;
+  const createdBy = me.data?.user ?? creator;
+  const linked = draftFromLink(route.params, createdBy, labels);
+  const [matchers] = useWithinScope([linked.matchers], labels);
   const isWaiting = (id !== '' && silence.isPending) || (fingerprint !== '' && alert.isPending);
-  if (me.isPending || isWaiting) return <Loading />;
+  if (me.isPending || isWaiting || matchers === undefined) return <Loading />;
   if (silence.error !== null && silence.data === undefined)
     return <Failure error={silence.error} onRetry={() => void silence.refetch()} />;
   if (id !== '' && !silence.data) return <Empty icon="search" title={t('silence.unknown')} />;
-  const origin = fingerprint === '' ? undefined : (alert.data ?? undefined);
-  const labels = origin?.labels;
   if (alert.error !== null && labels === undefined && !route.params.has('filter'))
     return <Failure error={alert.error} onRetry={() => void alert.refetch()} />;
   if (alert.data === null && !route.params.has('filter'))
     return <Empty icon="search" title={t('panel.unknown')} />;
   const reason = denial();
   if (reason !== undefined) return <Empty icon="shield" title={reason} />;
-  const createdBy = me.data?.user ?? creator;
   const formId = `${route.segments.join('/')}?${route.params.toString()}`;
-  const linked = draftFromLink(route.params, createdBy, labels);
-  // The matchers of the user's grant are added visibly; the server never rewrites a silence.
   const start =
-    id !== '' && silence.data
-      ? draftFromSilence(silence.data, createdBy)
-      : { ...linked, matchers: withGrant(granted, linked.matchers, labels) };
+    id !== '' && silence.data ? draftFromSilence(silence.data, createdBy) : { ...linked, matchers };
   const isScoped = id === '' && route.params.get('scope') === 'group';
   // A default comment would defeat a rule that asks users for their own.
   const hasDefaultComment =

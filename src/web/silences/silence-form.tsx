@@ -133,7 +133,7 @@ function Fields({
   return (
     <>
       <SilenceLimits
-        matchers={affected.matchers}
+        owner={affected.preview.data?.owner}
         isForbidden={affected.matchers.length > 0 && affected.preview.data?.forbidden}
       />
       <MatcherFields

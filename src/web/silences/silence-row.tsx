@@ -73,7 +73,7 @@ export function SilenceButtons({ silence }: { readonly silence: SilenceView }): 
       {!isExpired && editable && <ExtendButton silence={silence} />}
       {editable && (
         <ActionLink
-          on={{ matcherSets: silence.matcherSets }}
+          on={{ silences: [silence] }}
           className="button button-small"
           href={`${silenceHref(id)}/edit`}
         >

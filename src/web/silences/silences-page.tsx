@@ -125,9 +125,7 @@ function Listed({
       : [...byId.values()];
     return all
       .slice(0, MAX_PAGE_SIZE)
-      .filter(
-        (one) => one.state !== 'expired' && denial({ matcherSets: one.matcherSets }) === undefined,
-      );
+      .filter((one) => one.state !== 'expired' && denial({ silences: [one] }) === undefined);
   };
   return (
     <div className="list-column">
