@@ -27,10 +27,12 @@ function classOf(item: Item): string {
 export function AlertList({
   listing,
   response,
+  isStale,
   onFilter,
 }: {
   readonly listing: AlertListing;
   readonly response: AlertsResponse;
+  readonly isStale: boolean;
   readonly onFilter: (matcher: Matcher) => void;
 }): ReactElement {
   const t = useT();
@@ -50,7 +52,7 @@ export function AlertList({
   return (
     <SelectionContext value={selection}>
       <div className="list-column">
-        <SelectedGroups selection={selection} response={response} />
+        {!isStale && <SelectedGroups selection={selection} response={response} />}
         <VirtualList
           className="alert-scroll"
           label={t('alerts.list')}
@@ -59,6 +61,7 @@ export function AlertList({
           name={name}
           revision={`${opened.size} ${loadedPages}`}
           isMonitored
+          isStale={isStale}
           estimateHeight={(item) => estimatedHeight(item, narrow)}
           classOf={classOf}
           isHeading={({ kind }) => kind === 'section' || kind === 'columns'}

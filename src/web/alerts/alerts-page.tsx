@@ -120,10 +120,11 @@ interface ListedProps {
 function Listed(props: ListedProps): ReactElement {
   const { listing, view, first, onChange, onFilter } = props;
   useRowShortcuts();
-  // Keep showing the previous list while a new filter loads.
+  // The previous list stays visible while a new filter loads, but offers no actions.
+  const isStale = first.isPlaceholderData;
   const [shown, setShown] = useState(listing);
-  if (first.data !== undefined && !first.isPlaceholderData && shown !== listing) setShown(listing);
-  if (first.data === undefined)
+  if (first.data !== undefined && !isStale && shown !== listing) setShown(listing);
+  if (first.data === undefined || (isStale && first.data.groups === 0))
     return first.error === null ? (
       <Loading />
     ) : (
@@ -131,7 +132,7 @@ function Listed(props: ListedProps): ReactElement {
     );
   if (first.data.groups === 0)
     return <NoAlerts response={first.data} view={view} onChange={onChange} />;
-  return <AlertList listing={shown} response={first.data} onFilter={onFilter} />;
+  return <AlertList listing={shown} response={first.data} isStale={isStale} onFilter={onFilter} />;
 }
 
 /** The s, e and a keys trigger the controls of the focused or hovered row. For s and a, a selection takes precedence. */

@@ -50,16 +50,20 @@ export function ListFrame({
   );
 }
 
-/** A row that has left the list is dimmed, and takes no input. */
+/** A row that has left the list, or is stale, is dimmed and takes no input. */
 export function ListRow({
   of: { key, isGone },
+  isStale = false,
   children,
   ...props
-}: { readonly of: ShownRow<unknown> } & ComponentProps<'div'>): ReactElement {
+}: {
+  readonly of: ShownRow<unknown>;
+  readonly isStale?: boolean;
+} & ComponentProps<'div'>): ReactElement {
   const t = useT();
   return (
     <div role="listitem" data-key={key} data-gone={isGone ? t('list.gone') : undefined} {...props}>
-      <div className="list-row" inert={isGone}>
+      <div className="list-row" inert={isGone || isStale}>
         {children}
       </div>
     </div>

@@ -1,6 +1,7 @@
 import { useVirtualizer, type Virtualizer } from '@tanstack/react-virtual';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactElement, ReactNode } from 'react';
+import { useT } from '../../i18n/i18n.tsx';
 import { useShortcuts } from '../../shell/shortcuts.ts';
 import type { ShownRow } from './hold-rows.ts';
 import { type ListState, listStates } from './list-state.ts';
@@ -18,12 +19,16 @@ interface VirtualListProps<Row> extends ListProps<Row> {
   readonly isHeading?: (row: Row) => boolean;
   /** Reports the range of rendered rows. Must keep its identity. */
   readonly onRange?: (rows: readonly Row[], first: number, last: number) => void;
+  /** Set while the rows are still those of the previous filter. */
+  readonly isStale?: boolean;
   readonly footer?: ReactNode;
 }
 
 /** A `StableList` that fills the page, renders only the visible rows and remembers its scroll position. */
 export function VirtualList<Row>(props: VirtualListProps<Row>): ReactElement {
   const { name, label, className = '', estimateHeight, classOf, isHeading, onRange } = props;
+  const { isStale = false } = props;
+  const t = useT();
   const stable = useStableRows(props);
   const { shown } = stable;
   const scrollRef = useRef<HTMLDivElement>(null);
@@ -55,6 +60,11 @@ export function VirtualList<Row>(props: VirtualListProps<Row>): ReactElement {
   );
   return (
     <div className={`list-scroll ${className}`} ref={scrollRef}>
+      {isStale && (
+        <div className="waiting" role="status">
+          <span>{t('loading')}</span>
+        </div>
+      )}
       <ListFrame of={stable}>
         <div
           className="list-canvas"
@@ -69,6 +79,7 @@ export function VirtualList<Row>(props: VirtualListProps<Row>): ReactElement {
               <ListRow
                 key={key}
                 of={each}
+                isStale={isStale}
                 ref={virtualizer.measureElement}
                 data-index={index}
                 className={`line ${classOf?.(each.row) ?? ''}`}
