@@ -110,7 +110,7 @@ function Listed({
     [byId, hasNextPage],
   );
   const selection = useSelection(name, refresh);
-  if (data === undefined)
+  if (data === undefined || (isPlaceholderData && byId.size === 0))
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
   const { state, search, filter } = listing;
   const isFiltered = search !== undefined || filter.length > 0;
@@ -120,6 +120,7 @@ function Listed({
     );
   const total = data.pages[0]?.counts[state] ?? 0;
   const loadAll = async (): Promise<readonly SilenceView[]> => {
+    if (isPlaceholderData) return [];
     const all = hasNextPage
       ? (await fetchSilences({ ...listing, limit: MAX_PAGE_SIZE })).page
       : [...byId.values()];
@@ -143,6 +144,7 @@ function Listed({
         rows={[...byId.values()]}
         keyOf={({ id }) => id}
         name={name}
+        isStale={isPlaceholderData}
         revision={data.pages.length}
         estimateHeight={() => ROW_HEIGHT}
         footer={
