@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import { Store } from './store.ts';
 
 /** User settings, stored in this browser. */
 export interface Preferences {
@@ -36,29 +37,6 @@ const DEFAULTS: Preferences = {
   facets: false,
 };
 
-class PreferenceStore {
-  #current = read();
-  readonly #listeners = new Set<() => void>();
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
-
-  readonly current = (): Preferences => this.#current;
-
-  change(changes: Partial<Preferences>): void {
-    this.#current = { ...this.#current, ...changes };
-    try {
-      window.localStorage.setItem(KEY, JSON.stringify(this.#current));
-    } catch {
-      // Storage may be unavailable in private windows; the setting then lasts until the page is
-      // closed.
-    }
-    for (const listener of this.#listeners) listener();
-  }
-}
-
 /** Ignores values of the wrong type, which another version or program may have stored. */
 function read(): Preferences {
   try {
@@ -74,7 +52,7 @@ function read(): Preferences {
   }
 }
 
-const store = new PreferenceStore();
+const store = new Store(read());
 
 export function usePreferences(): Preferences {
   return useSyncExternalStore(store.subscribe, store.current);
@@ -85,7 +63,17 @@ export function currentPreferences(): Preferences {
   return store.current();
 }
 
-/** Saves settings and updates all subscribers. */
 export function changePreferences(changes: Partial<Preferences>): void {
-  store.change(changes);
+  store.set({ ...store.current(), ...changes });
+  try {
+    window.localStorage.setItem(KEY, JSON.stringify(store.current()));
+  } catch {
+    // Without storage, as in some private windows, the setting lasts until the page is closed.
+  }
+}
+
+/** All tabs save to one key, so each must know the others' changes. A page in the back/forward cache misses their events. */
+export function followOtherTabs(): void {
+  window.addEventListener('storage', () => store.set(read()));
+  window.addEventListener('pageshow', ({ persisted }) => persisted && store.set(read()));
 }
