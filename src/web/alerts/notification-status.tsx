@@ -32,7 +32,13 @@ export function NotificationStatus({ group }: { readonly group: AlertGroup }): R
   );
   return (
     <span className="who">
-      {unanswered !== undefined && <UnansweredLines of={unanswered} total={counts.total} />}
+      {unanswered !== undefined && (
+        <UnansweredLines
+          of={unanswered}
+          total={counts.total}
+          startsAt={counts.total === 1 ? group.alerts[0]?.startsAt : undefined}
+        />
+      )}
       <ReassignedLine of={group.reassigned} />
       {silence !== undefined && <Silenced by={silence} />}
       <Inhibited group={group} />

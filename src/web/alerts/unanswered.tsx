@@ -12,18 +12,22 @@ import { RecipientLine } from './recipient-line.tsx';
 export function UnansweredLines({
   of: { since, alerts, paged },
   total = alerts,
+  startsAt = since,
 }: {
   readonly of: UnansweredPage;
   /** The number of alerts in the row. */
   readonly total?: number;
+  /** Set for a single alert, which may be younger than its incident. */
+  readonly startsAt?: string | undefined;
 }): ReactElement {
   const t = useT();
+  const all = Date.parse(since) < Date.parse(startsAt) ? 'unanswered.joined' : 'unanswered.for';
   return (
     <>
       <span className="who-line who-bad">
         <Icon name="bell" size={13} />
         <span>
-          {t(alerts === total ? 'unanswered.for' : 'unanswered.someFor', { n: alerts, of: total })}{' '}
+          {t(alerts === total ? all : 'unanswered.someFor', { n: alerts, of: total })}{' '}
           <Age at={since} brief />
         </span>
       </span>
@@ -53,7 +57,7 @@ export function ReassignedLine({
 
 /** Renders only the alert's reassignment, if any, unless an escalation waits for its acknowledgement. */
 export function UnansweredBanner({
-  alert: { unanswered, reassigned, groups },
+  alert: { unanswered, reassigned, groups, startsAt },
 }: {
   readonly alert: AlertDetail;
 }): ReactElement {
@@ -62,7 +66,7 @@ export function UnansweredBanner({
   const mayReturn = reassigned !== undefined && reassigned.hasReturned !== true;
   return (
     <div className="unanswered">
-      <UnansweredLines of={unanswered} />
+      <UnansweredLines of={unanswered} startsAt={startsAt} />
       <ReassignedLine of={reassigned} />
       <FollowUps of={groups} />
       {unanswered.paged.length > 0 &&
