@@ -6,7 +6,7 @@ import { GroupStatusView } from '../alerts/group-status.tsx';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
-import { deliveryStyle } from '../timeline/delivery.tsx';
+import { deliveryStyle, shownState } from '../timeline/delivery.tsx';
 import { MutedBy } from '../timeline/muted-by.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LabelChip } from '../ui/labels.tsx';
@@ -24,7 +24,8 @@ export function ExplainedRouteView({ route, response }: RouteProps): ReactElemen
   const delivery = (timeline?.receivers ?? forecast)?.find(
     (each) => recipientKey(each) === recipientKey(route),
   );
-  const { state = 'unknown', muted } = delivery ?? {};
+  const state = delivery ? shownState(delivery) : 'unknown';
+  const muted = delivery?.muted;
   const [tone, icon] = deliveryStyle(delivery ?? { state });
   const isDue = timeline === undefined && state === 'pending';
   return (

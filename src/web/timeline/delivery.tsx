@@ -24,11 +24,16 @@ const DELIVERY_STYLES = {
   'no integrations': ['soft', 'bell-off'],
 } as const satisfies Record<ReceiverDelivery['state'], readonly [tone: string, icon: IconName]>;
 
-export function deliveryStyle({
-  state,
-  call,
-}: Pick<ReceiverDelivery, 'state' | 'call'>): readonly [tone: string, icon: IconName] {
-  return state === 'sent' && call ? CALL_STYLES[call] : DELIVERY_STYLES[state];
+type Outcome = Pick<ReceiverDelivery, 'state' | 'call' | 'betweenFlushes'>;
+
+/** No receiver sees a flap between two flushes, so the previous notification stands, as in the alert's row. */
+export function shownState({ state, betweenFlushes }: Outcome): ReceiverDelivery['state'] {
+  return state === 'not sent' && betweenFlushes ? 'sent' : state;
+}
+
+export function deliveryStyle(of: Outcome): readonly [tone: string, icon: IconName] {
+  const state = shownState(of);
+  return state === 'sent' && of.call ? CALL_STYLES[of.call] : DELIVERY_STYLES[state];
 }
 
 interface DeliveryProps {
@@ -153,10 +158,10 @@ function Statement({ of, isFiring, isForecast }: DeliveryProps): ReactElement {
         </>
       );
     case 'no integrations':
-      if (of.betweenFlushes) return <>{t('delivery.beforeFlap')}</>;
       return <>{t(isForecast ? 'delivery.wouldNot.no integrations' : `delivery.${state}`)}</>;
     case 'unknown':
     case 'not sent':
+      if (of.betweenFlushes) return <>{t('delivery.beforeFlap')}</>;
       return <>{t(`delivery.${skipCause ?? of.canceledBy ?? cause ?? state}`)}</>;
   }
 }
