@@ -13,6 +13,7 @@ import { EndBadge } from '../ui/expiry.tsx';
 import { RecoveredBadge } from '../ui/recovered.tsx';
 import { LabelChip } from '../ui/labels.tsx';
 import { Empty, Loading } from '../ui/states.tsx';
+import { useClockText } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
 import { Candidates } from './candidates.tsx';
 import { ExplainedRouteView } from './explained-route.tsx';
@@ -85,7 +86,7 @@ function ExplainResult({
       </p>
       {only === undefined ? (
         <Candidates alerts={candidates?.page ?? past ?? []} total={candidates?.alerts} />
-      ) : candidate.data?.fingerprint === only.fingerprint ? (
+      ) : candidate.data ? (
         <Explained response={candidate.data} entered={entered} />
       ) : (
         <Loading />
@@ -99,6 +100,9 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
   const response = withoutListedSources(original);
   const routes = useRoutes();
   const { timeline, unavailablePeers = [] } = response;
+  const clock = useClockText();
+  const past = response.forecast && timeline;
+  const inhibition = response.inhibition && <Inhibition of={response.inhibition} />;
   const otherLabels = Object.entries(response.labels).filter(
     ([name, value]) => entered[name] !== value,
   );
@@ -109,9 +113,10 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
         departed={timeline?.departedPeers}
       />
       <section className="card">
+        {past && <h2>{t('explain.forecast')}</h2>}
         <ExplainSummary {...response} />
         {response.hold !== undefined && <OnHold hold={response.hold} />}
-        {response.inhibition !== undefined && <Inhibition of={response.inhibition} />}
+        {!past || response.inhibition?.active ? inhibition : null}
         <MutedNow response={response} />
         {response.acknowledged !== undefined && (
           <AcknowledgedNow alert={response} by={response.acknowledged} />
@@ -133,6 +138,13 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
           </span>
         </div>
       </section>
+      {past && (
+        <section className="card">
+          <h2>{t('explain.last', { at: clock(past.startsAt) })}</h2>
+          <ExplainSummary timeline={past} />
+          {!response.inhibition?.active && inhibition}
+        </section>
+      )}
       {timeline !== undefined && <TimelineView of={timeline} />}
       <h2>{t('explain.outcome', { n: response.routes.length })}</h2>
       {response.routes.map((one) => (

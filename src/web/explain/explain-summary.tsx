@@ -4,16 +4,17 @@ import { recipientKey } from '../../contract/recipient-names.ts';
 import { Delivery } from '../timeline/delivery.tsx';
 import './explain.css';
 
-/** One sentence per receiver, from the timeline or else from the forecast. */
+/** One sentence per receiver. The forecast takes precedence, because the timeline is then of a past firing. */
 export function ExplainSummary({
   timeline,
-  forecast = [],
+  forecast,
 }: Pick<ExplainResponse, 'timeline' | 'forecast'>): ReactElement {
+  const isForecast = forecast !== undefined;
   return (
     <ul className="in-short">
-      {(timeline?.receivers ?? forecast).map((delivery) => (
+      {(forecast ?? timeline?.receivers)?.map((delivery) => (
         <li key={recipientKey(delivery)}>
-          <Delivery of={delivery} isFiring={timeline?.firing ?? false} isForecast={!timeline} />
+          <Delivery of={delivery} isFiring={timeline?.firing ?? false} isForecast={isForecast} />
         </li>
       ))}
     </ul>

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import type { ExplainedRoute, ExplainResponse } from '../../contract/explain.ts';
 import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
+import type { ReceiverDelivery } from '../../contract/timeline.ts';
 import { FollowUps } from '../alerts/follow-up.tsx';
 import { GroupStatusView } from '../alerts/group-status.tsx';
 import { visibleText } from '../base/safe-link.ts';
@@ -21,20 +22,13 @@ interface RouteProps {
 export function ExplainedRouteView({ route, response }: RouteProps): ReactElement {
   const t = useT();
   const { timeline, forecast } = response;
-  const delivery = (timeline?.receivers ?? forecast)?.find(
+  const delivery = (forecast ?? timeline?.receivers)?.find(
     (each) => recipientKey(each) === recipientKey(route),
   );
-  const state = delivery ? shownState(delivery) : 'unknown';
-  const muted = delivery?.muted;
-  const [tone, icon] = deliveryStyle(delivery ?? { state });
-  const isDue = timeline === undefined && state === 'pending';
   return (
     <article className="card explained">
       <div className="explained-head">
-        <span className={`badge verdict badge-${tone === 'bad' ? 'critical' : tone}`}>
-          <Icon name={icon} size={16} />
-          {t(`deliveryState.${state === 'muted' && muted ? muted.by : isDue ? 'would' : state}`)}
-        </span>
+        {delivery && <Verdict of={delivery} isForecast={forecast !== undefined} />}
         <h3>{visibleText(recipientName(route))}</h3>
       </div>
       {route.muted && <MutedBy of={route.muted} isStandalone />}
@@ -50,6 +44,24 @@ export function ExplainedRouteView({ route, response }: RouteProps): ReactElemen
         <Flushes of={route.flushes} title={t('explain.flushes')} />
       )}
     </article>
+  );
+}
+
+function Verdict({
+  of,
+  isForecast,
+}: {
+  readonly of: ReceiverDelivery;
+  readonly isForecast: boolean;
+}): ReactElement {
+  const t = useT();
+  const [tone, icon] = deliveryStyle(of);
+  const state = isForecast && of.state === 'pending' ? 'would' : shownState(of);
+  return (
+    <span className={`badge verdict badge-${tone === 'bad' ? 'critical' : tone}`}>
+      <Icon name={icon} size={16} />
+      {t(`deliveryState.${state === 'muted' && of.muted ? of.muted.by : state}`)}
+    </span>
   );
 }
 

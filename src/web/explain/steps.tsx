@@ -79,7 +79,7 @@ export function MutedNow({ response }: { readonly response: ExplainResponse }): 
   const mutes = response.muted.filter(
     ({ by }) => by !== 'inhibition' || response.inhibition === undefined,
   );
-  if (response.muted.length === 0 && response.inhibition === undefined)
+  if (response.muted.length === 0)
     return (
       <p className="muted-now">
         <Icon name="bell" size={14} /> {t('explain.notMuted')}

@@ -95,6 +95,8 @@ export function useExplain(request: ExplainRequest | undefined): UseQueryResult<
   return useQuery({
     queryKey: ['explain', request],
     enabled: request !== undefined,
+    // The explanation and the actions of other labels must not appear while these load.
+    placeholderData: () => undefined,
     queryFn: ({ signal }) => postJson<ExplainResponse>(`${EXT}/explain`, request, signal),
   });
 }

@@ -49,11 +49,7 @@ export function RoutesPage({ route }: { readonly route: HashRoute }): ReactEleme
                 {t('routes.why')}
               </a>
             </p>
-            {response.forecast ? (
-              <ExplainSummary forecast={response.forecast} />
-            ) : (
-              <ExplainSummary {...response} />
-            )}
+            <ExplainSummary {...response} />
           </div>
         )}
       </LabelsForm>

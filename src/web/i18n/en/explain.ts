@@ -23,6 +23,8 @@ export const explain = {
   'explain.exact': 'Explain an alert with these labels only',
   'explain.fires': 'firing',
   'explain.firesNot': 'not firing',
+  'explain.forecast': 'If it fired now',
+  'explain.last': 'When it last fired ({at})',
   'explain.notMuted': 'Not silenced, not inhibited.',
   'explain.outcome': 'Routed to {n} receivers',
   'explain.outcome_one': 'Routed to 1 receiver',

@@ -22,6 +22,8 @@ export const explain = {
   'explain.exact': '仅按这些标签排查',
   'explain.fires': '正在触发',
   'explain.firesNot': '当前未触发',
+  'explain.forecast': '如果现在触发',
+  'explain.last': '上一次触发（{at}）',
   'explain.notMuted': '未被静默，也未被抑制。',
   'explain.outcome': '发往 {n} 个接收者',
   'explain.outcome_one': '发往 1 个接收者',
