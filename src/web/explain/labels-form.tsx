@@ -15,9 +15,11 @@ function enteredMatchers({ params }: HashRoute): readonly Matcher[] {
   return isPlainText(text) ? [{ name: 'alertname', operator: '=', value: text.trim() }] : [];
 }
 
-/** Undefined unless the URL has a valid label set, because a part of one could be routed differently. */
-export function enteredLabels(route: HashRoute): Labels | undefined {
-  const matchers = enteredMatchers(route);
+/** Undefined unless the URL and the `typed` text form a valid label set, because a part of one could be routed differently. */
+export function enteredLabels(route: HashRoute, typed = ''): Labels | undefined {
+  const added = parseMatchers(typed);
+  if (added.kind !== 'ok') return undefined;
+  const matchers = [...enteredMatchers(route), ...added.matchers];
   const labels = Object.fromEntries(matchers.map(({ name, value }) => [name, value]));
   const isValid = matchers.every(
     (each) => each.operator === '=' && labels[each.name] === each.value,
@@ -29,10 +31,17 @@ interface LabelsFormProps {
   readonly title: string;
   readonly route: HashRoute;
   readonly error: Error | null;
+  readonly onTyped?: (text: string) => void;
   readonly children?: ReactNode;
 }
 
-export function LabelsForm({ title, route, error, children }: LabelsFormProps): ReactElement {
+export function LabelsForm({
+  title,
+  route,
+  error,
+  children,
+  ...input
+}: LabelsFormProps): ReactElement {
   const t = useT();
   const matchers = enteredMatchers(route);
   const isInvalid = matchers.length > 0 && enteredLabels(route) === undefined;
@@ -40,6 +49,7 @@ export function LabelsForm({ title, route, error, children }: LabelsFormProps): 
     <div className="card try-labels">
       <span className="field-label">{title}</span>
       <MatcherInput
+        {...input}
         label={t('routes.tryLabel')}
         matchers={matchers}
         defaultLabel="alertname"

@@ -1,3 +1,5 @@
+import { useDebouncedValue } from '@mantine/hooks';
+import { useState } from 'react';
 import type { ReactElement } from 'react';
 import type { RoutesResponse } from '../../contract/routes.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
@@ -16,14 +18,16 @@ import { EscalationSection } from './escalation-section.tsx';
 import { RouteTree } from './route-tree.tsx';
 import './routes.css';
 
+const TYPING_PAUSE_MS = 300;
+
 /** The routing tree with current alert counts, and a form to test a label set against it. */
 export function RoutesPage({ route }: { readonly route: HashRoute }): ReactElement {
   const t = useT();
   const routes = useRoutes();
-  const labels = enteredLabels(route);
-  const { data, error } = useExplain(labels && { labels });
-  // A disabled query keeps its previous data.
-  const response = labels && data;
+  const [typed, setTyped] = useState('');
+  const [settled] = useDebouncedValue(typed, TYPING_PAUSE_MS);
+  const labels = typed === '' || typed === settled ? enteredLabels(route, typed) : undefined;
+  const { data: response, error } = useExplain(labels && { labels });
   if (routes.data === undefined)
     return routes.error === null ? (
       <Loading />
@@ -34,7 +38,7 @@ export function RoutesPage({ route }: { readonly route: HashRoute }): ReactEleme
     <div className="page">
       <h1>{t('nav.routes')}</h1>
       <ConfigWarnings of={routes.data} />
-      <LabelsForm title={t('routes.try')} route={route} error={error}>
+      <LabelsForm title={t('routes.try')} route={route} error={error} onTyped={setTyped}>
         {response !== undefined && (
           <div aria-live="polite">
             <p>

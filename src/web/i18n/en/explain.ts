@@ -25,6 +25,7 @@ export const explain = {
   'explain.firesNot': 'not firing',
   'explain.forecast': 'If it fired now',
   'explain.last': 'When it last fired ({at})',
+  'explain.also': 'Also',
   'explain.notMuted': 'Not silenced, not inhibited.',
   'explain.outcome': 'Routed to {n} receivers',
   'explain.outcome_one': 'Routed to 1 receiver',

@@ -24,6 +24,7 @@ export const explain = {
   'explain.firesNot': '当前未触发',
   'explain.forecast': '如果现在触发',
   'explain.last': '上一次触发（{at}）',
+  'explain.also': '同时',
   'explain.notMuted': '未被静默，也未被抑制。',
   'explain.outcome': '发往 {n} 个接收者',
   'explain.outcome_one': '发往 1 个接收者',
