@@ -4,6 +4,7 @@ export const MANUAL_PATHS = {
   escalation: 'docs/guides/escalation.md',
   'heartbeat-monitoring': 'docs/guides/heartbeat-monitoring.md',
   history: 'docs/guides/history.md',
+  inhibition: 'docs/guides/inhibition.md',
   'maintenance-windows': 'docs/guides/maintenance-windows.md',
   routing: 'docs/guides/routing.md',
   schedules: 'docs/reference/schedules.md',

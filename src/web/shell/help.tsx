@@ -29,6 +29,7 @@ const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
 const DEFAULT_GUIDES: readonly ManualTopic[] = [
   'acknowledgements',
   'silences',
+  'inhibition',
   'escalation',
   'history',
 ];
@@ -39,8 +40,8 @@ const GUIDES = new Map<string | undefined, readonly ManualTopic[]>([
   ['planned', ['maintenance-windows', 'silences']],
   ['acknowledgements', ['acknowledgements', 'escalation']],
   ['on-call', ['schedules', 'escalation', 'acknowledgements']],
-  ['routes', ['routing', 'history']],
-  ['explain', ['history', 'routing']],
+  ['routes', ['routing', 'inhibition', 'history']],
+  ['explain', ['history', 'routing', 'inhibition']],
   ['review', ['history']],
   ['status', ['heartbeat-monitoring', 'history']],
 ]);

@@ -120,6 +120,7 @@ export const shell = {
   'help.guide.acknowledgements': 'Acknowledgements',
   'help.guide.escalation': 'Escalation',
   'help.guide.heartbeat-monitoring': 'Heartbeat monitoring',
+  'help.guide.inhibition': 'Inhibition',
   'help.guide.maintenance-windows': 'Maintenance windows',
   'help.guide.routing': 'Routing and timers',
   'help.guide.schedules': 'On-call schedules',

@@ -119,6 +119,7 @@ export const shell = {
   'help.guide.acknowledgements': '确认告警',
   'help.guide.escalation': '告警升级',
   'help.guide.heartbeat-monitoring': '心跳监控',
+  'help.guide.inhibition': '抑制',
   'help.guide.maintenance-windows': '维护窗口',
   'help.guide.routing': '路由与计时器',
   'help.guide.schedules': '值班表',
