@@ -141,6 +141,24 @@ describe('the routes page', () => {
     await page.close();
   });
 
+  it('names every reason for a mute', async () => {
+    const labels = 'alertname=DiskFull, team=night, severity=warning, cluster=asia';
+    const page = await open(`#/routes?labels=${encodeURIComponent(labels)}`);
+    const reasons = /inhibited by .*silenced by ada.*muted during always/;
+    await page.locator('.in-short', { hasText: reasons }).waitFor();
+    await page.close();
+  });
+
+  it('follows the labels as they are typed', async () => {
+    const page = await open('#/routes?labels=severity%3Dcritical');
+    await page.getByText('on-call would be notified').waitFor();
+    await page.getByRole('combobox').fill('service="cache');
+    await page.getByText('Routed to').waitFor({ state: 'detached' });
+    await page.getByRole('combobox').fill('service="cache"');
+    await page.getByText('database would be notified').waitFor();
+    await page.close();
+  });
+
   it('explains the entered labels, and not a firing alert that has more', async () => {
     const page = await open('#/routes?labels=alertname%3DClusterDown');
     await page.getByText('team would be notified').waitFor();

@@ -39,6 +39,7 @@ it('opens the heartbeat guide as a page, below a route prefix', async () => {
 
 it.each([
   ['Silences', 'Silence a node'],
+  ['Inhibition', 'How rules apply'],
   ['Explain and history', 'Explain an alert'],
 ])('opens the guide "%s" from the help dialog', async (name, heading) => {
   const world = await World.start();
@@ -57,6 +58,28 @@ it.each([
   await page.getByRole('heading', { name: heading }).waitFor();
   expect(await page.locator('main').evaluate(({ scrollWidth }) => scrollWidth)).toBe(390);
   expect(pageErrors).toEqual([]);
+  await page.close();
+});
+
+it('says how a route is chosen, and returns to the same place in that guide', async () => {
+  const world = await World.start();
+  cleanup.defer(() => world.stop());
+  const { page } = await browser.open(world.at('#/help/routing'), { phone: true });
+  await page.getByText('descends into the first child').waitFor();
+  const link = page.getByRole('link', { name: 'tocsin explain' });
+  // Scroll events fire in the next frame.
+  await link.evaluate(
+    (element) =>
+      new Promise((resolve) => {
+        element.closest('main')?.addEventListener('scroll', resolve, { once: true });
+        element.scrollIntoView({ block: 'center' });
+      }),
+  );
+  await link.click();
+  await page.getByRole('heading', { name: 'Explain an alert' }).waitFor();
+  await page.goBack();
+  await link.waitFor();
+  await page.waitForFunction(() => (document.querySelector('main')?.scrollTop ?? 0) > 500);
   await page.close();
 });
 

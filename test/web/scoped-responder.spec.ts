@@ -132,6 +132,14 @@ it('is warned of a silence that the server would reject, although it names the l
   await page.close();
 });
 
+it('starts a silence with the matchers of their scope', async () => {
+  for (const query of ['', '?filter=alertname%3DDown']) {
+    const page = await openAsAlice(`#/silences/new${query}`);
+    await page.getByRole('button', { name: 'Edit: team="ops"' }).waitFor();
+    await page.close();
+  }
+});
+
 it('escalates a group whose first 100 alerts have no escalation', async () => {
   const alerts = Array.from({ length: 101 }, (_, i) => ({
     labels: { alertname: 'Mixed', instance: `web-${100 + i}`, team: i < 100 ? 'chat' : 'ops' },

@@ -21,7 +21,7 @@ export function UnansweredLines({
   readonly startsAt?: string | undefined;
 }): ReactElement {
   const t = useT();
-  const all = Date.parse(since) < Date.parse(startsAt) ? 'unanswered.joined' : 'unanswered.for';
+  const all = Date.parse(since) < Date.parse(startsAt) ? 'unanswered.incident' : 'unanswered.for';
   return (
     <>
       <span className="who-line who-bad">

@@ -102,6 +102,7 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
   const { timeline, unavailablePeers = [] } = response;
   const clock = useClockText();
   const past = response.forecast && timeline;
+  const hold = response.hold && <OnHold hold={response.hold} />;
   const inhibition = response.inhibition && <Inhibition of={response.inhibition} />;
   const otherLabels = Object.entries(response.labels).filter(
     ([name, value]) => entered[name] !== value,
@@ -115,7 +116,7 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
       <section className="card">
         {past && <h2>{t('explain.forecast')}</h2>}
         <ExplainSummary {...response} />
-        {response.hold !== undefined && <OnHold hold={response.hold} />}
+        {!past && hold}
         {!past || response.inhibition?.active ? inhibition : null}
         <MutedNow response={response} />
         {response.acknowledged !== undefined && (
@@ -142,6 +143,7 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
         <section className="card">
           <h2>{t('explain.last', { at: clock(past.startsAt) })}</h2>
           <ExplainSummary timeline={past} />
+          {hold}
           {!response.inhibition?.active && inhibition}
         </section>
       )}

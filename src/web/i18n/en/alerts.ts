@@ -122,7 +122,7 @@ export const alerts = {
   'warning.thread_copy_failed': 'Could not copy the message to its thread: {detail}',
 
   'unanswered.for': 'Unacknowledged for',
-  'unanswered.joined': 'Joined an incident, unacknowledged for',
+  'unanswered.incident': 'Incident unacknowledged for',
   'unanswered.someFor': '{n} of {of} unacknowledged for',
   'unanswered.noEscalation': 'No further escalation is pending',
 

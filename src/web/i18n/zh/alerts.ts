@@ -121,7 +121,7 @@ export const alerts = {
   'warning.thread_copy_failed': '无法将消息复制到消息列：{detail}',
 
   'unanswered.for': '无人确认，已持续',
-  'unanswered.joined': '所属事件无人确认，已持续',
+  'unanswered.incident': '所属事件无人确认，已持续',
   'unanswered.someFor': '{of} 条中有 {n} 条无人确认，已持续',
   'unanswered.noEscalation': '没有待执行的升级',
 
