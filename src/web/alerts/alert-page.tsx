@@ -18,7 +18,7 @@ import { EndBadge } from '../ui/expiry.tsx';
 import { ExternalLinks } from '../ui/external-links.tsx';
 import { BackLink } from '../ui/list/back-link.tsx';
 import { RecoveredBadge } from '../ui/recovered.tsx';
-import { Empty, Failure, Loading } from '../ui/states.tsx';
+import { Empty, Loading, NotLoaded } from '../ui/states.tsx';
 import { Age, ClockTime, useClockText } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
 import { Annotations, Facts, LabelList } from './alert-facts.tsx';
@@ -53,10 +53,8 @@ export function AlertPage({ route }: { readonly route: HashRoute }): ReactElemen
         <ForgottenAlert fingerprint={fingerprint} />
       ) : alert.data !== undefined ? (
         <AlertDetails alert={alert.data} at={route.params.get('at') ?? undefined} />
-      ) : alert.error === null ? (
-        <Loading />
       ) : (
-        <Failure error={alert.error} onRetry={() => void alert.refetch()} />
+        <NotLoaded of={alert} />
       )}
     </div>
   );
@@ -180,9 +178,9 @@ function Actions({
 
 function Notifications({ alert, at }: AlertProps): ReactElement {
   const t = useT();
-  const { data, error, refetch } = useTimeline(alert.fingerprint, at);
-  if (data === undefined)
-    return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
+  const timeline = useTimeline(alert.fingerprint, at);
+  const { data } = timeline;
+  if (data === undefined) return <NotLoaded of={timeline} />;
   return (
     <>
       <section>

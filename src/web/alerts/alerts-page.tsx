@@ -11,7 +11,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
 import { rowControl } from '../ui/list/virtual-list.tsx';
 import { MatcherInput } from '../ui/matcher-input.tsx';
-import { Failure, Loading } from '../ui/states.tsx';
+import { NotLoaded } from '../ui/states.tsx';
 import { AlertList } from './alert-list.tsx';
 import { alertsHref, readAlertsView, type AlertsView } from './alerts-url.ts';
 import { Facets } from './facets.tsx';
@@ -125,11 +125,7 @@ function Listed(props: ListedProps): ReactElement {
   const [shown, setShown] = useState(listing);
   if (first.data !== undefined && !isStale && shown !== listing) setShown(listing);
   if (first.data === undefined || (isStale && first.data.groups === 0))
-    return first.error === null ? (
-      <Loading />
-    ) : (
-      <Failure error={first.error} onRetry={() => void first.refetch()} />
-    );
+    return <NotLoaded of={first} />;
   if (first.data.groups === 0)
     return <NoAlerts response={first.data} view={view} onChange={onChange} />;
   return <AlertList listing={shown} response={first.data} isStale={isStale} onFilter={onFilter} />;
@@ -141,7 +137,8 @@ function useRowShortcuts(): void {
     document.querySelector<HTMLElement>(`[data-${name}-selection]`) ?? rowControl(`[data-${name}]`);
   const follow = (name: string, otherwise: string): void => {
     const found = control(name);
-    if (found instanceof HTMLButtonElement) found.click();
+    // Clicking a denied link shows the reason. Other links need `goTo`, which navigates before the next key.
+    if (found?.matches('button, [aria-disabled]') === true) found.click();
     else goTo(found?.getAttribute('href') ?? otherwise);
   };
   useShortcuts({

@@ -67,7 +67,7 @@ function IntegrationView({ of }: { readonly of: IntegrationStatus }): ReactEleme
       )}
       {undelivered > 0 && <div className="bad">{t('health.ofGroup', { n: undelivered })}</div>}
       {failing !== undefined && (
-        <span className="bad integration-failure">
+        <span className="bad block">
           {t('integration.failing', { n: failing.attempts })} <Age at={failing.since} />
         </span>
       )}

@@ -1,6 +1,6 @@
 import { useContext } from 'react';
 import type { CSSProperties, ReactElement } from 'react';
-import { ActionButton } from '../access/action.tsx';
+import { ActionButton, ActionLink } from '../access/action.tsx';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import { severityOf } from '../../contract/severity.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -162,7 +162,9 @@ export function AlertLine({
         {group.summary === undefined && summary !== undefined && (
           <span className="cell-summary">{visibleText(summary)}</span>
         )}
-        <KeyTargets href={silenceAlertHref(alert)} explain={explainHref(alert.labels)} />
+        {/* The targets of the s and e keys; the expanded alert has visible buttons. */}
+        <ActionLink hidden on={{ alerts: [alert] }} href={silenceAlertHref(alert)} data-silence />
+        <a hidden href={explainHref(alert.labels)} data-explain />
       </div>
       {opened && (
         <AlertPanel
@@ -173,21 +175,5 @@ export function AlertLine({
         />
       )}
     </div>
-  );
-}
-
-/** Hidden targets of the s and e shortcuts; the expanded alert has visible buttons. */
-function KeyTargets({
-  href,
-  explain,
-}: {
-  readonly href: string;
-  readonly explain: string;
-}): ReactElement {
-  return (
-    <span hidden>
-      <a href={href} data-silence tabIndex={-1} />
-      <a href={explain} data-explain tabIndex={-1} />
-    </span>
   );
 }

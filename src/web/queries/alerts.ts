@@ -1,4 +1,10 @@
-import { type QueryClient, type UseQueryResult, useQueries, useQuery } from '@tanstack/react-query';
+import {
+  type QueryClient,
+  type UseQueryOptions,
+  type UseQueryResult,
+  useQueries,
+  useQuery,
+} from '@tanstack/react-query';
 import type { AlertState, AlertView } from '../../contract/alert-view.ts';
 import type {
   AlertDetail,
@@ -12,7 +18,7 @@ import type { HistoryResponse, PastAlertsResponse } from '../../contract/history
 import type { Timeline } from '../../contract/timeline.ts';
 import { ApiError, getJson, type Query } from '../base/http.ts';
 import { formatMatcher, type Matcher } from '../base/matchers.ts';
-import { EXT } from './client.ts';
+import { EXT, reader } from './client.ts';
 
 /** An alert filter, as API query parameters. */
 export interface AlertSelection {
@@ -95,8 +101,7 @@ export function useHeaderCounts(): { readonly critical: number; readonly acknowl
   };
   const { data } = useQuery({
     queryKey: ['alerts', 'critical'],
-    queryFn: ({ signal }) =>
-      getJson<AlertsResponse>(`${EXT}/alerts`, { ...defaults, limit: 0 }, signal),
+    queryFn: reader<AlertsResponse>('alerts', { ...defaults, limit: 0 }),
   });
   return { critical: data?.severities.critical ?? 0, acknowledged: data?.counts.acknowledged ?? 0 };
 }
@@ -105,8 +110,7 @@ export function useHeaderCounts(): { readonly critical: number; readonly acknowl
 export function useAlertTotals(listing: AlertListing): UseQueryResult<AlertsResponse> {
   return useQuery({
     queryKey: ['alerts', 'totals', listing],
-    queryFn: ({ signal }) =>
-      getJson<AlertsResponse>(`${EXT}/alerts`, { ...listingQuery(listing), limit: 0 }, signal),
+    queryFn: reader<AlertsResponse>('alerts', { ...listingQuery(listing), limit: 0 }),
   });
 }
 
@@ -125,26 +129,15 @@ export function useAlertPages(
   return useQueries({ queries: pages.map((page) => pageOf(listing, page)) });
 }
 
-function pageOf(
-  listing: AlertListing,
-  page: number,
-): {
-  queryKey: readonly unknown[];
-  queryFn: (context: { signal: AbortSignal }) => Promise<AlertsResponse>;
-} {
+function pageOf(listing: AlertListing, page: number): UseQueryOptions<AlertsResponse> {
+  const range = {
+    limit: GROUPS_PER_PAGE,
+    offset: page * GROUPS_PER_PAGE,
+    alerts: ALERTS_WITH_GROUP,
+  };
   return {
     queryKey: pageKey(listing, page),
-    queryFn: ({ signal }) =>
-      getJson<AlertsResponse>(
-        `${EXT}/alerts`,
-        {
-          ...listingQuery(listing),
-          limit: GROUPS_PER_PAGE,
-          offset: page * GROUPS_PER_PAGE,
-          alerts: ALERTS_WITH_GROUP,
-        },
-        signal,
-      ),
+    queryFn: reader<AlertsResponse>('alerts', { ...listingQuery(listing), ...range }),
   };
 }
 
@@ -181,12 +174,12 @@ export function useGroupPages(
   return useQueries({
     queries: pages.map(({ id, page }) => ({
       queryKey: groupPageKey(listing, { id, page }),
-      queryFn: ({ signal }: { signal: AbortSignal }) =>
-        getJson<GroupAlertsResponse>(
-          `${EXT}/alerts/group`,
-          { ...listingQuery(listing), id, limit: ALERTS_PER_PAGE, offset: page * ALERTS_PER_PAGE },
-          signal,
-        ),
+      queryFn: reader<GroupAlertsResponse>('alerts/group', {
+        ...listingQuery(listing),
+        id,
+        limit: ALERTS_PER_PAGE,
+        offset: page * ALERTS_PER_PAGE,
+      }),
     })),
   });
 }
@@ -221,18 +214,13 @@ export function useAlertsAround({
 }: RelatedAlertsQuery): UseQueryResult<AlertsResponse> {
   return useQuery({
     queryKey: ['alerts', 'around', from, to, cluster],
-    queryFn: ({ signal }) =>
-      getJson<AlertsResponse>(
-        `${EXT}/alerts`,
-        {
-          started_after: from,
-          started_before: to,
-          filter: inCluster(cluster),
-          group_by: ['alertname', 'cluster'],
-          alerts: ALERTS_WITH_GROUP,
-        },
-        signal,
-      ),
+    queryFn: reader<AlertsResponse>('alerts', {
+      started_after: from,
+      started_before: to,
+      filter: inCluster(cluster),
+      group_by: ['alertname', 'cluster'],
+      alerts: ALERTS_WITH_GROUP,
+    }),
   });
 }
 
@@ -247,12 +235,7 @@ export function useTimeline(fingerprint: string, at?: string): UseQueryResult<Ti
   return useQuery({
     // Under `alert`, because the same changes invalidate it.
     queryKey: ['alert', fingerprint, 'timeline', at],
-    queryFn: ({ signal }) =>
-      getJson<Timeline>(
-        `${EXT}/alerts/${encodeURIComponent(fingerprint)}/timeline`,
-        { at },
-        signal,
-      ),
+    queryFn: reader<Timeline>(`alerts/${encodeURIComponent(fingerprint)}/timeline`, { at }),
     // Another alert's timeline must not appear while this one loads.
     placeholderData: (previous) => (previous?.fingerprint === fingerprint ? previous : undefined),
   });
@@ -263,8 +246,7 @@ export function useAlertHistory(fingerprint: string): UseQueryResult<HistoryResp
   return useQuery({
     enabled: fingerprint !== '',
     queryKey: ['history', fingerprint],
-    queryFn: ({ signal }) =>
-      getJson<HistoryResponse>(`${EXT}/history`, { fingerprint, limit: 10 }, signal),
+    queryFn: reader<HistoryResponse>('history', { fingerprint, limit: 10 }),
   });
 }
 
@@ -295,12 +277,7 @@ export function useLabels(
   return useQuery({
     enabled,
     queryKey: ['labels', selection, search, limit, top],
-    queryFn: ({ signal }) =>
-      getJson<LabelsResponse>(
-        `${EXT}/labels`,
-        { ...labelsQuery(selection), search, limit, top },
-        signal,
-      ),
+    queryFn: reader<LabelsResponse>('labels', { ...labelsQuery(selection), search, limit, top }),
   });
 }
 
@@ -315,11 +292,11 @@ export function useLabelValues(
     queryKey: ['labels', 'values', selection, name, search, limit],
     // Never show another label's values as placeholder data.
     placeholderData: (before, query) => (query?.queryKey[3] === name ? before : undefined),
-    queryFn: ({ signal }) =>
-      getJson<LabelValuesResponse>(
-        `${EXT}/labels/values`,
-        { ...labelsQuery(selection), name, search, limit },
-        signal,
-      ),
+    queryFn: reader<LabelValuesResponse>('labels/values', {
+      ...labelsQuery(selection),
+      name,
+      search,
+      limit,
+    }),
   });
 }

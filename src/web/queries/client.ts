@@ -1,8 +1,16 @@
 import { QueryCache, QueryClient, keepPreviousData } from '@tanstack/react-query';
-import { ApiError } from '../base/http.ts';
+import { ApiError, getJson, type Query } from '../base/http.ts';
 
 /** The extension API, relative to the web UI. */
 export const EXT = 'api/ext/v1';
+
+/** The `queryFn` that reads a path of the extension API. */
+export function reader<T>(
+  path: string,
+  query?: Query,
+): (context: { signal: AbortSignal }) => Promise<T> {
+  return ({ signal }) => getJson<T>(`${EXT}/${path}`, query, signal);
+}
 
 /** How long a response counts as fresh. `GET /changes` can invalidate it earlier. */
 const STALE_MS = 2000;

@@ -1,7 +1,6 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import type { RoutesResponse } from '../../contract/routes.ts';
-import { getJson } from '../base/http.ts';
-import { EXT } from './client.ts';
+import { reader } from './client.ts';
 
 const RETRY_MS = 30_000;
 
@@ -12,7 +11,7 @@ const RETRY_MS = 30_000;
 export function useConfiguration(): UseQueryResult<Omit<RoutesResponse, 'root'>> {
   return useQuery({
     queryKey: ['configuration'],
-    queryFn: ({ signal }) => getJson<RoutesResponse>(`${EXT}/routes`, {}, signal),
+    queryFn: reader<RoutesResponse>('routes'),
     staleTime: Infinity,
     refetchInterval: ({ state }) => (state.status === 'error' ? RETRY_MS : false),
   });

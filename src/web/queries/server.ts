@@ -9,15 +9,15 @@ import type {
 } from '../../contract/receivers.ts';
 import type { RoutesResponse } from '../../contract/routes.ts';
 import type { MeResponse, ReloadFailuresResponse, StatusResponse } from '../../contract/status.ts';
-import { getJson, postJson } from '../base/http.ts';
+import { postJson } from '../base/http.ts';
 import { usePreferences } from '../base/preferences.ts';
-import { EXT } from './client.ts';
+import { EXT, reader } from './client.ts';
 
 /** The route tree and the receivers. */
 export function useRoutes(): UseQueryResult<RoutesResponse> {
   return useQuery({
     queryKey: ['routes'],
-    queryFn: ({ signal }) => getJson<RoutesResponse>(`${EXT}/routes`, {}, signal),
+    queryFn: reader<RoutesResponse>('routes'),
   });
 }
 
@@ -26,8 +26,7 @@ export function useReceiversHealth(): UseQueryResult<ReceiversHealthResponse> {
   return useQuery({
     queryKey: ['health'],
     refetchInterval: useRefreshInterval(),
-    queryFn: ({ signal }) =>
-      getJson<ReceiversHealthResponse>(`${EXT}/receivers/health`, {}, signal),
+    queryFn: reader<ReceiversHealthResponse>('receivers/health'),
   });
 }
 
@@ -44,7 +43,7 @@ export function testReceiver(of: IntegrationHealthView, id: string): Promise<Rec
 export function useCallStatus(id: string): UseQueryResult<CallStatus> {
   return useQuery({
     queryKey: ['call', id],
-    queryFn: ({ signal }) => getJson<CallStatus>(`${EXT}/receivers/calls/${id}`, {}, signal),
+    queryFn: reader<CallStatus>(`receivers/calls/${id}`),
     refetchInterval: ({ state }) => ((state.data?.outcome ?? 'queued') === 'queued' ? 2000 : false),
   });
 }
@@ -54,7 +53,7 @@ export function useReloadFailures(): UseQueryResult<ReloadFailuresResponse> {
   return useQuery({
     queryKey: ['reload-failures'],
     refetchInterval: useRefreshInterval(),
-    queryFn: ({ signal }) => getJson<ReloadFailuresResponse>(`${EXT}/reload-failures`, {}, signal),
+    queryFn: reader<ReloadFailuresResponse>('reload-failures'),
   });
 }
 
@@ -67,7 +66,7 @@ export function useRefreshInterval(): number | false {
 export function useExpectedAlerts(): UseQueryResult<ExpectedAlertsResponse> {
   return useQuery({
     queryKey: ['status', 'expected'],
-    queryFn: ({ signal }) => getJson<ExpectedAlertsResponse>(`${EXT}/expected-alerts`, {}, signal),
+    queryFn: reader<ExpectedAlertsResponse>('expected-alerts'),
   });
 }
 
@@ -76,7 +75,7 @@ export function useStatus(): UseQueryResult<StatusResponse> {
   return useQuery({
     queryKey: ['status'],
     refetchInterval: useRefreshInterval(),
-    queryFn: ({ signal }) => getJson<StatusResponse>(`${EXT}/status`, {}, signal),
+    queryFn: reader<StatusResponse>('status'),
   });
 }
 
@@ -86,7 +85,7 @@ export function useMe(enabled = true): UseQueryResult<MeResponse> {
     queryKey: ['me'],
     enabled,
     staleTime: Infinity,
-    queryFn: ({ signal }) => getJson<MeResponse>(`${EXT}/me`, {}, signal),
+    queryFn: reader<MeResponse>('me'),
   });
 }
 

@@ -11,7 +11,7 @@ import { enteredLabels, LabelsForm } from '../explain/labels-form.tsx';
 import { useExplain, useReceiversHealth, useRoutes } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Failing, FailingReason } from '../shell/failing-receivers.tsx';
-import { Failure, Loading } from '../ui/states.tsx';
+import { NotLoaded } from '../ui/states.tsx';
 import { Table } from '../ui/table.tsx';
 import { ConfigWarnings } from './config-warnings.tsx';
 import { EscalationSection } from './escalation-section.tsx';
@@ -28,12 +28,7 @@ export function RoutesPage({ route }: { readonly route: HashRoute }): ReactEleme
   const [settled] = useDebouncedValue(typed, TYPING_PAUSE_MS);
   const labels = typed === '' || typed === settled ? enteredLabels(route, typed) : undefined;
   const { data: response, error } = useExplain(labels && { labels });
-  if (routes.data === undefined)
-    return routes.error === null ? (
-      <Loading />
-    ) : (
-      <Failure error={routes.error} onRetry={() => void routes.refetch()} />
-    );
+  if (routes.data === undefined) return <NotLoaded of={routes} />;
   return (
     <div className="page">
       <h1>{t('nav.routes')}</h1>

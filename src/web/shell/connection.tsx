@@ -4,7 +4,7 @@ import { useNow } from '../base/now.ts';
 import { formatDuration } from '../base/time.ts';
 import { useConnection } from '../queries/live.tsx';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
+import { Banner } from './banner.tsx';
 
 /** Connection indicator. Clicking it refetches everything. */
 export function ConnectionDot(): ReactElement {
@@ -39,13 +39,9 @@ export function ConnectionBanner(): ReactElement | null {
   if (kind !== 'lost') return null;
   const ago = formatDuration(Math.max(0, nowMs - lastResponseAtMs), language);
   return (
-    // Announce once when it appears, not on every tick.
-    <div className="banner" role="alert" aria-relevant="additions">
-      <Icon name="alert" />
-      <span>
-        {lastResponseAtMs === 0 ? t('connection.never') : t('connection.old', { ago })}
-        {problem !== undefined && <span className="soft"> {problem}</span>}
-      </span>
-    </div>
+    <Banner>
+      {lastResponseAtMs === 0 ? t('connection.never') : t('connection.old', { ago })}
+      {problem !== undefined && <span className="soft"> {problem}</span>}
+    </Banner>
   );
 }

@@ -8,8 +8,8 @@ import { formatDuration } from '../base/time.ts';
 import { type Translate, useLanguage, useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
 import { failureReason } from '../ui/failure-reason.ts';
-import { Icon } from '../ui/icons.tsx';
 import { TimeNote } from '../ui/time-note.tsx';
+import { Banner } from './banner.tsx';
 
 /** Banner for failing integrations: details of the worst one, and a count of the others. */
 export function FailingReceivers(): ReactElement | null {
@@ -21,23 +21,19 @@ export function FailingReceivers(): ReactElement | null {
   const [worst, ...others] = failing;
   if (worst === undefined) return null;
   return (
-    // Announce once when it appears, not on every tick.
-    <div className="banner" role="alert" aria-relevant="additions">
-      <Icon name="alert" />
-      <span>
-        <Failing of={worst} /> <a href={alertsOfReceiverHref(worst.receiver)}>{t('health.show')}</a>
-        {others.length > 0 && (
-          <>
-            {' · '}
-            <a href="#/status">{t('health.more', { n: others.length })}</a>
-          </>
-        )}
-        <span className="banner-reason">
-          <FailingReason of={worst} />
-        </span>
-        {worst.testSucceededAt && <Recovery of={worst} />}
+    <Banner>
+      <Failing of={worst} /> <a href={alertsOfReceiverHref(worst.receiver)}>{t('health.show')}</a>
+      {others.length > 0 && (
+        <>
+          {' · '}
+          <a href="#/status">{t('health.more', { n: others.length })}</a>
+        </>
+      )}
+      <span className="banner-reason">
+        <FailingReason of={worst} />
       </span>
-    </div>
+      {worst.testSucceededAt && <Recovery of={worst} />}
+    </Banner>
   );
 }
 

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useT } from '../i18n/i18n.tsx';
 import { useReloadFailures } from '../queries/server.ts';
-import { Icon } from '../ui/icons.tsx';
+import { Banner } from './banner.tsx';
 
 /** Banner for a rejected configuration on any replica. */
 export function ReloadBanner(): ReactElement | null {
@@ -10,16 +10,13 @@ export function ReloadBanner(): ReactElement | null {
   if (failures.length === 0) return null;
   const isClustered = failures.some(({ replica }) => replica !== undefined);
   return (
-    <div className="banner" role="alert">
-      <Icon name="alert" />
-      <span>
-        <strong>
-          {t(isClustered ? 'reload.failedOn' : 'reload.failed', { n: failures.length })}
-        </strong>{' '}
-        · {t('reload.means')}
-        <span className="wide-only"> · </span>
-        <a href="#/status">{t('reload.show')}</a>
-      </span>
-    </div>
+    <Banner>
+      <strong>
+        {t(isClustered ? 'reload.failedOn' : 'reload.failed', { n: failures.length })}
+      </strong>{' '}
+      · {t('reload.means')}
+      <span className="wide-only"> · </span>
+      <a href="#/status">{t('reload.show')}</a>
+    </Banner>
   );
 }

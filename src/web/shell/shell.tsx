@@ -11,7 +11,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { FailingReceivers } from './failing-receivers.tsx';
 import { Header } from './header.tsx';
 import { HelpDialog } from './help.tsx';
-import { Page, usePreloadPages } from './pages.tsx';
+import { pageOf, usePreloadPages } from './pages.tsx';
 import { useResolvedLink } from './plus-links.ts';
 import { ReloadBanner } from './reload-banner.tsx';
 import { useShortcuts } from './shortcuts.ts';
@@ -24,6 +24,7 @@ import { VersionBanner } from './version-banner.tsx';
 export function Shell(): ReactElement {
   const hash = useHash();
   const route = parseHash(hash);
+  const [, Page] = pageOf(route);
   const isResolved = useResolvedLink(hash);
   const [help, setHelp] = useState(false);
   const { zone } = usePreferences();

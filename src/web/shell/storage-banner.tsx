@@ -3,7 +3,7 @@ import { useNow } from '../base/now.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { useUnsavedChanges } from '../queries/live.tsx';
-import { Icon } from '../ui/icons.tsx';
+import { Banner } from './banner.tsx';
 
 /** One slow write in an alert storm needs no banner. */
 const MIN_DURATION_MS = 5000;
@@ -22,15 +22,11 @@ export function StorageBanner(): ReactElement | null {
   const time = formatDuration(durationMs, language, true);
   const isAtRisk = store === 'disk' && replication === 'none';
   return (
-    // Announce once when it appears, not on every tick.
-    <div className="banner" role="alert" aria-relevant="additions">
-      <Icon name="alert" />
-      <span>
-        <strong>{t(`unsaved.${other === undefined ? store : 'both'}`, { time })}</strong> ·{' '}
-        {t(`unsaved.${isAtRisk ? 'atRisk' : replication}`)}
-        <span className="wide-only"> · </span>
-        <a href="#/status">{t('unsaved.show')}</a>
-      </span>
-    </div>
+    <Banner>
+      <strong>{t(`unsaved.${other === undefined ? store : 'both'}`, { time })}</strong> ·{' '}
+      {t(`unsaved.${isAtRisk ? 'atRisk' : replication}`)}
+      <span className="wide-only"> · </span>
+      <a href="#/status">{t('unsaved.show')}</a>
+    </Banner>
   );
 }

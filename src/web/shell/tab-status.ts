@@ -6,7 +6,7 @@ import { useHeaderCounts } from '../queries/alerts.ts';
 import { useConnection } from '../queries/live.tsx';
 import { useReceiversHealth, useReloadFailures } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { titleOf } from './pages.tsx';
+import { pageOf } from './pages.tsx';
 
 /**
  * Shows the page name and critical alert count in the tab title, and a count or warning badge on
@@ -21,7 +21,7 @@ export function useTabStatus(route: HashRoute): void {
   const fails = health.data?.integrations.some((one) => one.failingSince !== undefined) === true;
   const hasFailedReload = (useReloadFailures().data?.failures.length ?? 0) > 0;
   const hasProblem = kind === 'lost' || kind === 'late' || fails || hasFailedReload;
-  const page = named === undefined ? t(titleOf(route)) : visibleText(named);
+  const page = named === undefined ? t(pageOf(route)[0]) : visibleText(named);
   const count = critical === 0 ? '' : `(${critical}) `;
   useEffect(() => {
     document.title = `${count}${page} · Tocsin`;

@@ -1,5 +1,5 @@
 import { Button, Loader } from '@mantine/core';
-import { useIsFetching } from '@tanstack/react-query';
+import { useIsFetching, type UseQueryResult } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import { ApiError } from '../base/http.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -47,6 +47,15 @@ export function QueryError({ error }: { readonly error: Error | null }): ReactNo
       </p>
     )
   );
+}
+
+/** The state of a query that has no data yet. */
+export function NotLoaded({
+  of,
+}: {
+  readonly of: Pick<UseQueryResult, 'error' | 'refetch'>;
+}): ReactElement {
+  return of.error ? <Failure error={of.error} onRetry={() => void of.refetch()} /> : <Loading />;
 }
 
 /** An error state with the server's message. */
