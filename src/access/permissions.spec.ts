@@ -26,6 +26,10 @@ it.each<[string, string, Record<string, string> | undefined, string]>([
   expect(missing.join(' ')).toBe(expected);
 });
 
+it('does not narrow a list of values', () => {
+  expect(permissions.missingFrom([createMatcher('=~', 'team', 'web|ops')])).toEqual([]);
+});
+
 it('names the labels of an alert that contradict the grants as its owner', () => {
   expect(permissions.ownerOf(Pairs.of({ alertname: 'A', team: 'ops' }))).toBe('team="ops"');
   expect(permissions.ownerOf(Pairs.of({ alertname: 'A' }))).toBe('');

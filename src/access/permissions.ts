@@ -85,10 +85,13 @@ export class Permissions {
    */
   missingFrom(matchers: readonly Matcher[], labels?: Pairs): readonly Matcher[] {
     if (this.coversMatchers(matchers)) return [];
-    const scope = this.#scopes
-      .filter((each) => labels === undefined || matchesAll(each, labels))
-      .find((each) => conflicting(matchers, each).length === 0);
-    return scope?.filter((required) => !implies(matchers, required)) ?? [];
+    const missing = this.#scopes
+      .filter((scope) => labels === undefined || matchesAll(scope, labels))
+      .filter((scope) => conflicting(matchers, scope).length === 0)
+      .map((scope) => scope.filter((required) => !implies(matchers, required)));
+    // Dropping a value that the user has listed, as in `team=~"db|web"`, would go unnoticed.
+    const isOpen = ({ name }: Matcher): boolean => pinnedValues(matchers, name) === undefined;
+    return missing.find((each) => each.every(isOpen)) ?? [];
   }
 
   /**
