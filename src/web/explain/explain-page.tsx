@@ -140,7 +140,7 @@ function Explained({ response: original, entered }: ExplainedProps): ReactElemen
         </div>
       </section>
       {past && (
-        <section className="card">
+        <section className="card explain-past">
           <h2>{t('explain.last', { at: clock(past.startsAt) })}</h2>
           <ExplainSummary timeline={past} />
           {hold}
