@@ -23,6 +23,8 @@ export interface PageAccess {
   readonly canView: boolean;
   /** Omitted if the client is anonymous. */
   readonly user?: { readonly name: string; readonly subject: string; readonly canSignOut: boolean };
+  /** For a responder with a scope, the shared views that show only alerts in it. */
+  readonly viewsInScope?: readonly string[];
   readonly signInMethods: readonly ('oidc' | 'password')[];
 }
 

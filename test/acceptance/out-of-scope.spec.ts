@@ -126,6 +126,7 @@ it('previews what a silence is missing, or whom to ask', async () => {
 });
 
 it('lists the shared views that are in scope', async () => {
-  expect(await read('dan', 'me')).toMatchObject({ viewsInScope: ['Database'] });
-  expect(await read('admin', 'me')).not.toHaveProperty('viewsInScope');
+  const { text } = await as('dan')('GET', '/');
+  expect(text.replaceAll('&quot;', '"')).toContain('"viewsInScope":["Database"]');
+  expect((await as('admin')('GET', '/')).text).not.toContain('viewsInScope');
 });

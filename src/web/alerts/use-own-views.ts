@@ -6,12 +6,12 @@ import { useSchedulesOnce } from '../queries/schedules.ts';
 
 /** The names of the shared views of the user's teams. */
 export function useOwnViews(): readonly string[] {
-  const { views, hasSchedules = false } = pageDefaults;
-  const { me, scopeText } = usePermissions();
+  const { views, access, hasSchedules = false } = pageDefaults;
+  const { scopeText } = usePermissions();
   const schedules = useSchedulesOnce(hasSchedules && views.length > 1).data?.schedules ?? [];
   const name = useOwnName(schedules.flatMap(({ members }) => members));
   const own = ownSchedules(schedules, name, scopeText !== undefined);
   return views
-    .filter((view) => isOwnView(view, own) || me?.viewsInScope?.includes(view.name))
+    .filter((view) => isOwnView(view, own) || access?.viewsInScope?.includes(view.name))
     .map((view) => view.name);
 }

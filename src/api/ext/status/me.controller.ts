@@ -1,6 +1,5 @@
 import { Get } from '@nestjs/common';
 import type { SilenceRules } from '../../../access/silence-rules.ts';
-import { ActiveConfig } from '../../../config/active-config.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { type MeResponse, meResponseSchema } from '../../../contract/status.ts';
@@ -10,14 +9,9 @@ import { matcherView } from '../common/views.ts';
 
 @ExtController('me')
 export class MeController {
-  constructor(private readonly config: ActiveConfig) {}
-
   @Get()
   @Endpoint({ summary: 'Get the authenticated user', role: 'viewer', response: meResponseSchema })
-  get(@CurrentCaller() { identity, permissions, rules, responderScope }: Caller): MeResponse {
-    const viewsInScope = (this.config.current.extensions?.page?.views ?? [])
-      .filter(({ matchers }) => responderScope?.coversMatchers(matchers))
-      .map(({ name }) => name);
+  get(@CurrentCaller() { identity, permissions, rules }: Caller): MeResponse {
     return {
       ...(identity && { user: identity.name }),
       ...(identity?.person !== undefined && { person: identity.person }),
@@ -27,7 +21,6 @@ export class MeController {
           role === 'reloader' ? [] : [{ role, matchers: matchers.map(matcherView) }],
         ),
       }),
-      ...(viewsInScope.length > 0 && { viewsInScope }),
       ...(rules && { rules: rulesView(rules) }),
     };
   }
