@@ -15,5 +15,5 @@ export const outOfScopeSchema = model(
 );
 export type OutOfScope = Infer<typeof outOfScopeSchema>;
 
-export const silenceOutOfScope = () =>
+export const silenceOutOfScope = (): ReturnType<typeof flag> =>
   flag('Set only for a responder whose grants do not allow it to change this silence.');

@@ -64,7 +64,7 @@ it("offers no action on the previous filter's rows while the new ones load", asy
   const selection = page.locator('.selection-bar');
   await selection.waitFor();
 
-  const response = Promise.withResolvers<void>();
+  const response = Promise.withResolvers();
   await page.route(/\/alerts\?.*New/, (route) => response.promise.then(() => route.continue()));
   await page.goto(world.at('#/alerts?filter=job%3DNew'));
   await page.getByRole('status').getByText('Loading').waitFor();
@@ -72,7 +72,7 @@ it("offers no action on the previous filter's rows while the new ones load", asy
   for (const key of ['Shift+X', 'x', 'a']) await page.keyboard.press(key);
   expect(await page.locator('.list-row:not([inert]), .selection-bar').count()).toBe(0);
 
-  response.resolve();
+  response.resolve(undefined);
   await page.getByRole('checkbox', { name: 'Select: New' }).check();
   await selection.getByText('1 group selected').waitFor();
   await page.unrouteAll({ behavior: 'ignoreErrors' });

@@ -26,7 +26,7 @@ export class ScopeMarker {
     escalation: EscalationView | undefined,
   ): ScopeMarker | undefined {
     const scope = caller?.responderScope;
-    return scope && new ScopeMarker(scope, assigneeTest(caller?.identity?.person, escalation));
+    return scope && new ScopeMarker(scope, assigneeTest(caller.identity?.person, escalation));
   }
 
   alert(alert: Alert): Marked {
