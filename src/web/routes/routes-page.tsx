@@ -1,3 +1,5 @@
+import { useDebouncedValue } from '@mantine/hooks';
+import { useState } from 'react';
 import type { ReactElement } from 'react';
 import type { RoutesResponse } from '../../contract/routes.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
@@ -9,32 +11,29 @@ import { enteredLabels, LabelsForm } from '../explain/labels-form.tsx';
 import { useExplain, useReceiversHealth, useRoutes } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Failing, FailingReason } from '../shell/failing-receivers.tsx';
-import { Failure, Loading } from '../ui/states.tsx';
+import { NotLoaded } from '../ui/states.tsx';
 import { Table } from '../ui/table.tsx';
 import { ConfigWarnings } from './config-warnings.tsx';
 import { EscalationSection } from './escalation-section.tsx';
 import { RouteTree } from './route-tree.tsx';
 import './routes.css';
 
+const TYPING_PAUSE_MS = 300;
+
 /** The routing tree with current alert counts, and a form to test a label set against it. */
 export function RoutesPage({ route }: { readonly route: HashRoute }): ReactElement {
   const t = useT();
   const routes = useRoutes();
-  const labels = enteredLabels(route);
-  const { data, error } = useExplain(labels && { labels });
-  // A disabled query keeps its previous data.
-  const response = labels && data;
-  if (routes.data === undefined)
-    return routes.error === null ? (
-      <Loading />
-    ) : (
-      <Failure error={routes.error} onRetry={() => void routes.refetch()} />
-    );
+  const [typed, setTyped] = useState('');
+  const [settled] = useDebouncedValue(typed, TYPING_PAUSE_MS);
+  const labels = typed === '' || typed === settled ? enteredLabels(route, typed) : undefined;
+  const { data: response, error } = useExplain(labels && { labels });
+  if (routes.data === undefined) return <NotLoaded of={routes} />;
   return (
     <div className="page">
       <h1>{t('nav.routes')}</h1>
       <ConfigWarnings of={routes.data} />
-      <LabelsForm title={t('routes.try')} route={route} error={error}>
+      <LabelsForm title={t('routes.try')} route={route} error={error} onTyped={setTyped}>
         {response !== undefined && (
           <div aria-live="polite">
             <p>
@@ -49,11 +48,7 @@ export function RoutesPage({ route }: { readonly route: HashRoute }): ReactEleme
                 {t('routes.why')}
               </a>
             </p>
-            {response.forecast ? (
-              <ExplainSummary forecast={response.forecast} />
-            ) : (
-              <ExplainSummary {...response} />
-            )}
+            <ExplainSummary {...response} />
           </div>
         )}
       </LabelsForm>

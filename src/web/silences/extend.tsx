@@ -27,7 +27,7 @@ export function ExtendButton({ silence }: { readonly silence: SilenceView }): Re
   const extend = useAction(useExtend(silence));
   return (
     <ActionButton
-      on={{ matcherSets: silence.matcherSets }}
+      on={{ silences: [silence] }}
       className="button button-small"
       title={t('extend.title')}
       onClick={() => extend()}

@@ -110,7 +110,7 @@ function Listed({
     [byId, hasNextPage],
   );
   const selection = useSelection(name, refresh);
-  if (data === undefined)
+  if (data === undefined || (isPlaceholderData && byId.size === 0))
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
   const { state, search, filter } = listing;
   const isFiltered = search !== undefined || filter.length > 0;
@@ -120,14 +120,13 @@ function Listed({
     );
   const total = data.pages[0]?.counts[state] ?? 0;
   const loadAll = async (): Promise<readonly SilenceView[]> => {
+    if (isPlaceholderData) return [];
     const all = hasNextPage
       ? (await fetchSilences({ ...listing, collapse: 'related', limit: MAX_PAGE_SIZE })).page
       : [...byId.values()];
     return all
       .slice(0, MAX_PAGE_SIZE)
-      .filter(
-        (one) => one.state !== 'expired' && denial({ matcherSets: one.matcherSets }) === undefined,
-      );
+      .filter((one) => one.state !== 'expired' && denial({ silences: [one] }) === undefined);
   };
   return (
     <div className="list-column">
@@ -145,6 +144,7 @@ function Listed({
         rows={[...byId.values()]}
         keyOf={({ id }) => id}
         name={name}
+        isStale={isPlaceholderData}
         revision={data.pages.length}
         estimateHeight={() => ROW_HEIGHT}
         footer={
