@@ -5,6 +5,9 @@ const layers = [
   ['app'],
   ['cli', 'web'],
   ['api'],
+  ['on-call/responding'],
+  // The use cases write the audit log, so it names no HTTP type.
+  ['api/audit'],
   ['config'],
   ['access', 'explain'],
   ['history/event-recorder'],

@@ -8,6 +8,7 @@ import { NotificationLogModule } from '../../notify/log/notification-log.module.
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
 import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
+import { RespondingModule } from '../../on-call/responding/responding.module.ts';
 import { GenerationModule } from '../../generation/generation.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
@@ -44,6 +45,7 @@ import { NotifiedGroups } from './notified-groups.ts';
     NoticesModule,
     NotificationLogModule,
     GenerationModule,
+    RespondingModule,
     SourcesApiModule,
     StorageStatusModule,
   ],

@@ -5,14 +5,14 @@ import { firingOf } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { Logger } from '../../base/logger.ts';
-import { ActiveConfig } from '../../config/active-config.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowledgements.service.ts';
 import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
 import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
-import { acknowledgementState, Audit, type AuditedCaller } from '../audit/audit.ts';
+import { Acknowledger } from '../../on-call/responding/acknowledger.ts';
+import type { AuditedCaller } from '../audit/audit.ts';
 import { LinkedAlertsLookup } from './linked-alerts.ts';
 import { groupKeysOf } from './notified-groups.ts';
 
@@ -60,8 +60,7 @@ export class CallAcknowledger {
     private readonly incidents: IncidentAcknowledgements,
     private readonly links: AnswerLinks,
     private readonly groups: ActiveGroups,
-    private readonly config: ActiveConfig,
-    private readonly audit: Audit,
+    private readonly acknowledger: Acknowledger,
     private readonly clock: Clock,
     private readonly lookup: LinkedAlertsLookup,
     private readonly completeness: StateCompleteness,
@@ -139,19 +138,10 @@ export class CallAcknowledger {
     caller: AuditedCaller,
   ): Promise<readonly Alert[]> {
     const { by, via } = call;
-    const forMs = this.config.current.acknowledgeForMs;
-    const inclusionsOf = call.includeNew
-      ? this.incidents.planner({ groups: call.groups, seenAtMs: call.asOfMs })
-      : undefined;
-    const request = { alerts, by, via, comment: '', forMs, inclusionsOf, includeResolved: true };
+    const includeNew = call.includeNew ? { groups: call.groups, seenAtMs: call.asOfMs } : undefined;
+    const request = { alerts, by, via, comment: '', includeNew, includeResolved: true };
     try {
-      const saved = await this.service.acknowledge(request);
-      await this.audit.record(caller, {
-        action: 'alerts acknowledged',
-        target: saved.id,
-        claimedUser: by,
-        after: acknowledgementState(saved),
-      });
+      await this.acknowledger.acknowledge(request, caller);
       return alerts;
     } catch (error) {
       const fields = { component: 'acknowledgements', err: error };

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { Alert } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import { Clock } from '../../base/clock.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import {
   AcknowledgementsService,
@@ -9,8 +11,8 @@ import {
 import { requestIdOf } from '../../on-call/acknowledgements/repeated-request.ts';
 import { hasApplied } from '../../on-call/acknowledgements/updates.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
-import type { Caller } from '../access/caller.ts';
-import { acknowledgementState, Audit } from '../audit/audit.ts';
+import { Acknowledger } from '../../on-call/responding/acknowledger.ts';
+import type { AuditedCaller } from '../audit/audit.ts';
 import type { Outcome, SubmittedForm } from './form.ts';
 import type { LinkedAlerts } from './linked-alerts.ts';
 import type { AckSubject, Notice } from './page.ts';
@@ -27,8 +29,9 @@ export class LinkAcknowledgements {
     private readonly service: AcknowledgementsService,
     private readonly incidents: IncidentAcknowledgements,
     private readonly config: ActiveConfig,
-    private readonly audit: Audit,
+    private readonly acknowledger: Acknowledger,
     private readonly completeness: StateCompleteness,
+    private readonly clock: Clock,
   ) {}
 
   /** `changedId` gets an undo button even if the browser does not keep the name cookie. */
@@ -54,44 +57,36 @@ export class LinkAcknowledgements {
     return this.service.hasEnded(id) ? { kind: 'undone' } : undefined;
   }
 
+  /** Acknowledges the selected alerts that are still unacknowledged, so a repeated submission has no effect. */
   async add(
     { alerts, groups }: LinkedAlerts,
     form: SubmittedForm,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<Outcome> {
     const { by, comment, error, seenAtMs } = form;
     if (error !== undefined) return { error };
-    const { acknowledgeForMs: forMs } = this.config.current;
-    const inclusionsOf =
-      form.includeNew === true ? this.incidents.planner({ groups, seenAtMs }) : undefined;
-    const request = { fingerprints: form.alerts, seenAtMs, by, comment, forMs, inclusionsOf };
-    const result = await this.service.acknowledgeByLink(alerts, {
-      ...request,
-      requestId: formId(form),
-    });
-    if (result === undefined) {
-      const { open } = this.service.byAcknowledgement(alerts);
-      if (open.some(({ labels }) => form.alerts.has(labels.fingerprint)))
-        return { error: 'firedAgain' };
-      return { error: this.completeness.defersToOwner ? 'unavailable' : 'nothingToAcknowledge' };
+    const selected = alerts.filter(({ labels }) => form.alerts.has(labels.fingerprint));
+    const { open, acknowledged } = this.service.byAcknowledgement(
+      selected.filter((alert) => hadBegunBy(firingOf(alert), seenAtMs)),
+    );
+    if (open.some((alert) => !isResolvedAt(alert, this.clock.now()))) {
+      const includeNew = form.includeNew === true ? { groups, seenAtMs } : undefined;
+      const request = { alerts: open, by, comment, includeNew, requestId: formId(form) };
+      const { id } = await this.acknowledger.acknowledge({ ...request, via: 'link' }, caller);
+      return { id };
     }
-    const { acknowledgement, isNew } = result;
     // After a double tap, the browser shows the response to the second request.
-    if (!isNew) return { id: acknowledgement.id };
-    await this.audit.record(caller, {
-      action: 'alerts acknowledged',
-      target: acknowledgement.id,
-      claimedUser: by,
-      after: acknowledgementState(acknowledgement),
-    });
-    return { id: acknowledgement.id };
+    const [own] = acknowledged.find(([each]) => canUndoByLink(each, by)) ?? [];
+    if (own !== undefined) return { id: own.id };
+    if (this.service.byAcknowledgement(selected).open.length > 0) return { error: 'firedAgain' };
+    return { error: this.completeness.defersToOwner ? 'unavailable' : 'nothingToAcknowledge' };
   }
 
   async update(
     id: string,
     linked: LinkedAlerts,
     form: SubmittedForm,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<Outcome> {
     const { by, comment, takeOver, extend, error } = form;
     if (error !== undefined) return { error };
@@ -99,10 +94,9 @@ export class LinkAcknowledgements {
     if (!this.#updatable(linked).has(id)) return { error: 'nothingToUpdate' };
     const forMs = extend ? this.config.current.acknowledgeForMs : undefined;
     const update = { by, via: 'link', comment, takeOver, forMs, requestId: formId(form) } as const;
-    const result = await this.service.update(id, update);
+    const result = await this.acknowledger.update(id, update, caller);
     if (extend && result.after === result.before && !hasApplied(result.after, update.requestId))
       return { error: 'notExtended' };
-    await this.audit.recordAcknowledgementUpdate(caller, update, result);
     return { id };
   }
 
@@ -110,18 +104,13 @@ export class LinkAcknowledgements {
     id: string,
     alerts: readonly Alert[],
     { by }: SubmittedForm,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<Outcome> {
-    const ended = await this.service.undoByLink(alerts, id, by);
+    const { acknowledged } = this.service.byAcknowledgement(alerts);
+    if (acknowledged.some(([each]) => each.id === id && canUndoByLink(each, by)))
+      await this.acknowledger.withdraw(id, { by }, caller);
     // After a double tap, the browser shows the response to the second request.
-    if (ended === undefined) return this.service.hasEnded(id) ? { id } : { error: 'nothingToUndo' };
-    await this.audit.record(caller, {
-      action: 'acknowledgement withdrawn',
-      target: ended.id,
-      claimedUser: by,
-      before: acknowledgementState(ended),
-    });
-    return { id: ended.id };
+    return this.service.hasEnded(id) ? { id } : { error: 'nothingToUndo' };
   }
 
   #updatable({ alerts, groups }: LinkedAlerts): ReadonlySet<string> {

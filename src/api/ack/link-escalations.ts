@@ -3,7 +3,7 @@ import type { Alert } from '../../alerts/alert.ts';
 import { CodedError } from '../../base/errors.ts';
 import { type EscalationPreview, MAX_ESCALATED_ALERTS } from '../../contract/incident-actions.ts';
 import { targetId } from '../../on-call/escalation/targets.ts';
-import type { Caller } from '../access/caller.ts';
+import type { AuditedCaller } from '../audit/audit.ts';
 import { EscalationsService } from '../ext/incident-actions/escalations.service.ts';
 import type { Outcome, SubmittedForm } from './form.ts';
 import type { LinkedAlerts } from './linked-alerts.ts';
@@ -44,7 +44,7 @@ export class LinkEscalations {
     preview: string,
     linked: LinkedAlerts,
     form: SubmittedForm,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<Outcome> {
     if (form.error !== undefined) return { error: form.error };
     const alerts = linked.alerts

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { subjectOf } from '../../access/identity.ts';
+import { type Identity, subjectOf } from '../../access/identity.ts';
 import { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { Flags } from '../../base/flags/flags.ts';
@@ -7,16 +7,11 @@ import { Logger } from '../../base/logger.ts';
 import { formatRfc3339Millis } from '../../base/time/time-format.ts';
 import type { ConfigReloader } from '../../config/reloader.ts';
 import { History } from '../../history/history.ts';
-import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
-import type { UpdateResult } from '../../on-call/acknowledgements/acknowledgements.ts';
-import type { UpdateRequest } from '../../on-call/acknowledgements/updates.ts';
 import type { SilenceChange, SilenceListener } from '../../muting/silences/silences.ts';
 import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
 import { type AuditAction, describeAction } from '../../contract/audit-actions.ts';
 import type { AuditDetail, AuditedState, AuditEntry } from '../../contract/audit.ts';
-import type { Caller } from '../access/caller.ts';
 
-const MAX_FINGERPRINTS = 20;
 /** Characters of a before or after state in a log line. */
 const MAX_LOGGED_LENGTH = 2000;
 
@@ -28,7 +23,14 @@ export interface AuditedOperation extends Pick<
   readonly claimedUser?: string;
 }
 
-export type AuditedCaller = Pick<Caller, 'identity' | 'address' | 'authorHeader'>;
+/** Who made a request. */
+export interface AuditedCaller {
+  /** Undefined for an anonymous client. */
+  readonly identity: Identity | undefined;
+  readonly address: string | undefined;
+  /** The unverified name in `X-Tocsin-Author`, or empty. */
+  readonly authorHeader: string;
+}
 
 type Reloader = Pick<ConfigReloader, 'hashes' | 'hasAccessControl' | 'reload'>;
 
@@ -68,28 +70,12 @@ export class Audit {
     return this.#write(by, operation, {});
   }
 
-  /** Records nothing if the request did not change the acknowledgement. */
-  async recordAcknowledgementUpdate(
-    caller: Caller,
-    { by, comment }: UpdateRequest,
-    { before, after }: UpdateResult,
-  ): Promise<void> {
-    if (after === before) return;
-    await this.record(caller, {
-      action: 'acknowledgement changed',
-      target: after.id,
-      claimedUser: by,
-      before: acknowledgementState(before),
-      after: { ...acknowledgementState(after), ...(comment !== '' && { note: comment }) },
-    });
-  }
-
   /**
    * Runs `change` and records each silence that it creates, updates or expires. `edited` is the stored silence that the
    * request edits or recreates.
    */
   async recordSilenceChanges<T>(
-    caller: Caller,
+    caller: AuditedCaller,
     change: (listener: SilenceListener) => Promise<T>,
     edited?: SilenceRecord,
   ): Promise<T> {
@@ -110,7 +96,7 @@ export class Audit {
   }
 
   /** Reloads the configuration and records the outcome. Without a caller, the cause is SIGHUP. @throws the reload error */
-  async reload(reloader: Reloader, caller?: Caller): Promise<void> {
+  async reload(reloader: Reloader, caller?: AuditedCaller): Promise<void> {
     const before = configState(reloader);
     const recordReload = (after: AuditedState): Promise<void> => {
       const target = this.flags.configFile;
@@ -161,19 +147,6 @@ export function silenceOperation(
     target: record.id,
     after: silenceState(record),
     ...(previous === undefined ? {} : { before: silenceState(previous) }),
-  };
-}
-
-export function acknowledgementState(acknowledgement: Acknowledgement): AuditedState {
-  const { by, via, comment, alerts, untilMs, inclusions } = acknowledgement;
-  return {
-    comment,
-    alerts: alerts.length,
-    fingerprints: alerts.slice(0, MAX_FINGERPRINTS),
-    by,
-    via,
-    ...(untilMs === undefined ? {} : { until: formatRfc3339Millis(untilMs, undefined) }),
-    ...(inclusions !== undefined && { includeNew: true }),
   };
 }
 

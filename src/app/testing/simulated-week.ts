@@ -1,7 +1,7 @@
 // A week of alerts on three replicas, and the review that the receivers' own records imply.
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import type { ReviewResponse, ReviewRow } from '../../contract/review.ts';
-import { acknowledgementState } from '../../api/audit/audit.ts';
+import { acknowledgementState } from '../../on-call/responding/acknowledger.ts';
 import { parseWorkingHours } from '../../contract/review-options.ts';
 import type { ReviewQuery } from '../../explain/review/review.service.ts';
 import type { HistoryEvent } from '../../history/history-event.ts';

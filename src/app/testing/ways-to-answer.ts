@@ -3,8 +3,8 @@ import type { Caller } from '../../api/access/caller.ts';
 import { AcknowledgementsController } from '../../api/ext/acknowledgements/acknowledgements.controller.ts';
 import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
 import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
-import { ApiError } from '../../api/http/api-error.ts';
 import { parseQueryString } from '../../api/http/query-string.ts';
+import { CodedError } from '../../base/errors.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { runTestCli } from '../../cli/testing/run-cli.ts';
@@ -63,7 +63,7 @@ function post(team: ExampleTeam, body: AcknowledgeRequest): Promise<unknown> {
   const response = team.replica(0).parts.app.get(AcknowledgementsController).create(body, CALLER);
   return team.settle(
     response.catch((error: unknown) => {
-      if (!(error instanceof ApiError)) throw error;
+      if (!(error instanceof CodedError)) throw error;
     }),
   );
 }

@@ -3,7 +3,6 @@ import { AlertStore } from '../../alerts/alert-store.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { fingerprintFilter } from '../../alerts/fingerprint-filter.ts';
 import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
-import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { CodedError, RejectedChange } from '../../base/errors.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
@@ -19,16 +18,6 @@ export interface AlertsByAcknowledgement {
   readonly open: readonly Alert[];
   /** Newest first. */
   readonly acknowledged: readonly (readonly [Acknowledgement, readonly Alert[]])[];
-}
-
-/** What a user submitted on the page behind an acknowledgement link. */
-export interface LinkRequest extends Pick<
-  AcknowledgeRequest,
-  'by' | 'comment' | 'forMs' | 'inclusionsOf' | 'requestId'
-> {
-  readonly fingerprints: ReadonlySet<string>;
-  /** When the page was rendered. The user has not seen later firings. */
-  readonly seenAtMs: number;
 }
 
 /** Applies acknowledgements to the alerts in the store. */
@@ -85,39 +74,16 @@ export class AcknowledgementsService {
     const result = this.coveredAlerts().has(id)
       ? await this.acknowledgements.update(id, request, this.clock.now())
       : undefined;
-    if (result === undefined) throw notFound();
+    if (result === undefined) throw acknowledgementNotFound();
     return result;
   }
 
-  /** With `alert`, ends it only for that alert. @throws CodedError `not_found` */
-  async withdraw(id: string, alert?: Alert): Promise<Acknowledgement> {
+  /** With `alert`, ends it only for that alert. Resolves to undefined if it had already ended. */
+  withdraw(id: string, alert?: Alert): Promise<Acknowledgement | undefined> {
     const nowMs = this.clock.now();
-    const ended = await (alert === undefined
+    return alert === undefined
       ? this.acknowledgements.withdraw(id, nowMs)
-      : this.acknowledgements.withdrawAlert(id, alert, nowMs));
-    if (ended === undefined) throw notFound();
-    return ended;
-  }
-
-  /**
-   * Acknowledges the selected alerts of a link that are still unacknowledged, so a repeated submission has no effect.
-   * It then returns the user's existing acknowledgement, if there is one.
-   * @throws CodedError `LIMIT_EXCEEDED`
-   */
-  async acknowledgeByLink(
-    linked: readonly Alert[],
-    { fingerprints, seenAtMs, ...request }: LinkRequest,
-  ): Promise<{ readonly acknowledgement: Acknowledgement; readonly isNew: boolean } | undefined> {
-    const selected = linked.filter(
-      (alert) =>
-        hadBegunBy(firingOf(alert), seenAtMs) && fingerprints.has(alert.labels.fingerprint),
-    );
-    const { open, acknowledged } = this.byAcknowledgement(selected);
-    const input = { ...request, alerts: open, via: 'link' } as const;
-    const added = await this.acknowledgements.add(input, this.clock.now());
-    if (added !== undefined) return { acknowledgement: added, isNew: true };
-    const [own] = acknowledged.find(([each]) => canUndoByLink(each, request.by)) ?? [];
-    return own && { acknowledgement: own, isNew: false };
+      : this.acknowledgements.withdrawAlert(id, alert, nowMs);
   }
 
   /** The IDs of the acknowledgements that cover only linked alerts, because a link must not affect other groups. */
@@ -128,17 +94,6 @@ export class AcknowledgementsService {
     );
     return new Set(within.map(([id]) => id));
   }
-
-  /** Undefined unless the acknowledgement covers a linked alert and the user can undo it. */
-  async undoByLink(
-    linked: readonly Alert[],
-    id: string,
-    by: string,
-  ): Promise<Acknowledgement | undefined> {
-    const { acknowledged } = this.byAcknowledgement(linked);
-    const isAllowed = acknowledged.some(([each]) => each.id === id && canUndoByLink(each, by));
-    return isAllowed ? this.acknowledgements.withdraw(id, this.clock.now()) : undefined;
-  }
 }
 
 /** Undo reverts only the user's own acknowledgement through a link. After a takeover, extension or note, it would revert more. */
@@ -146,7 +101,7 @@ export function canUndoByLink({ via, by, updates }: Acknowledgement, name: strin
   return via === 'link' && by === name && updates === undefined;
 }
 
-function notFound(): CodedError {
+export function acknowledgementNotFound(): CodedError {
   return new RejectedChange('not_found', 'active acknowledgement not found', {
     type: 'acknowledgementEnded',
   });

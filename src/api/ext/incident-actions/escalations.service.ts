@@ -18,8 +18,8 @@ import {
 } from '../../../on-call/escalation/escalation-requests.ts';
 import { Reassignments } from '../../../on-call/escalation/reassignments.ts';
 import { targetId } from '../../../on-call/escalation/targets.ts';
-import type { Caller } from '../../access/caller.ts';
-import { acknowledgementState, Audit } from '../../audit/audit.ts';
+import { Acknowledger } from '../../../on-call/responding/acknowledger.ts';
+import { Audit, type AuditedCaller } from '../../audit/audit.ts';
 import { EscalationPlanner } from './escalation-planner.ts';
 import { recipientsOf } from './previews.ts';
 
@@ -43,6 +43,7 @@ export class EscalationsService {
     private readonly requests: EscalationRequests,
     private readonly reassignments: Reassignments,
     private readonly acknowledgements: Acknowledgements,
+    private readonly acknowledger: Acknowledger,
     private readonly planner: EscalationPlanner,
     private readonly groups: ActiveGroups,
     private readonly audit: Audit,
@@ -63,7 +64,7 @@ export class EscalationsService {
   async escalate(
     alerts: readonly Alert[],
     { preview, by, to, note = '', allowsAnonymousPreview = false, authorize }: Confirmation,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<void> {
     const seen = parsePreviewId(alerts, preview);
     // Without a pause, so that nothing changes between the check and the request.
@@ -86,7 +87,9 @@ export class EscalationsService {
     if (plan.steps.length > 0) await this.requests.save(plan.steps, details);
     await Promise.all([
       reassigned,
-      ...plan.preview.acknowledgements.map(({ id }) => this.#withdraw(id, by, caller)),
+      ...plan.preview.acknowledgements.map(({ id }) =>
+        this.acknowledger.withdraw(id, { by }, caller),
+      ),
       this.#record(plan.steps, by, caller),
     ]);
   }
@@ -111,7 +114,7 @@ export class EscalationsService {
   async #reassign(
     { alerts, routes, to }: ReassignmentPlan,
     { digest, by, note }: Record<'digest' | 'by' | 'note', string>,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<void> {
     const recipients = recipientsOf(routes, this.groups.current, this.clock.now());
     const after = { by, recipients, to, ...(note !== '' && { comment: note }) };
@@ -125,19 +128,7 @@ export class EscalationsService {
     ]);
   }
 
-  async #withdraw(id: string, by: string, caller: Caller): Promise<void> {
-    const ended = await this.acknowledgements.withdraw(id, this.clock.now());
-    if (ended === undefined) return;
-    const before = acknowledgementState(ended);
-    await this.audit.record(caller, {
-      action: 'acknowledgement withdrawn',
-      target: id,
-      claimedUser: by,
-      before,
-    });
-  }
-
-  #record(steps: readonly AlertStep[], by: string, caller: Caller): Promise<void> {
+  #record(steps: readonly AlertStep[], by: string, caller: AuditedCaller): Promise<void> {
     const [groups, nowMs] = [this.groups.current, this.clock.now()];
     const entries = Map.groupBy(steps, ({ alert }) => alert.labels)
       .entries()
@@ -152,7 +143,7 @@ export class EscalationsService {
   async #audit(
     entries: Iterable<readonly [LabelSet, AuditedState]>,
     by: string,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<void> {
     const writes = await this.slices.run(
       mapInSteps(entries, ([labels, after]) =>

@@ -4,6 +4,7 @@ import { SourcesModule } from '../../../alerts/sources/sources.module.ts';
 import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
+import { RespondingModule } from '../../../on-call/responding/responding.module.ts';
 import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { EscalationPlanner } from './escalation-planner.ts';
@@ -20,6 +21,7 @@ import { PagesService } from './pages.service.ts';
     ExplainModule,
     LabelsModule,
     GenerationModule,
+    RespondingModule,
     SourcesModule,
   ],
   controllers: [EscalationsController, PagesController],

@@ -1,0 +1,24 @@
+import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
+import { AuditModule } from '../../api/audit/audit.module.ts';
+import { ConfigModule } from '../../config/config.module.ts';
+import { GenerationModule } from '../../generation/generation.module.ts';
+import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
+import { InclusionsModule } from '../messages/inclusions/inclusions.module.ts';
+import { AcknowledgementRequests } from './acknowledgement-requests.ts';
+import { Acknowledger } from './acknowledger.ts';
+
+/** What people do about a page, whichever channel they use. */
+@Module({
+  imports: [
+    AcknowledgementsModule,
+    AuditModule,
+    CompletenessModule,
+    ConfigModule,
+    GenerationModule,
+    InclusionsModule,
+  ],
+  providers: [Acknowledger, AcknowledgementRequests],
+  exports: [Acknowledger, AcknowledgementRequests],
+})
+export class RespondingModule {}
