@@ -59,6 +59,8 @@ const EN = {
   includesNew:
     'New alerts with the same name and severity are included until the incident or the acknowledgement ends.',
   alreadyAcknowledged: (by: string): string => `Already acknowledged by ${by}.`,
+  reassigned: (holder: string): string =>
+    `Not acknowledged: the alerts are now with ${holder}. Their escalation continues.`,
   resolved: 'The alerts have resolved.',
   expired: (count: number): string =>
     `${count} ${alertsAre(count)} no longer reported, without a recovery. The sender may be down.`,
@@ -100,6 +102,7 @@ const ZH: Phrases = {
   flap: (count) => `${count} 条告警暂时已恢复；如果只是短暂抖动，确认仍然有效。`,
   includesNew: '在此确认或本次事件结束前，名称和严重程度相同的新告警也包含在内。',
   alreadyAcknowledged: (by) => `已由 ${by} 确认。`,
+  reassigned: (holder) => `未确认：这些告警现由 ${holder} 负责，其升级将继续。`,
   resolved: '告警已恢复。',
   expired: (count) => `${count} 条告警已停止上报，未收到恢复消息，发送方可能已宕机。`,
   others: (count) => `还有 ${count} 条其他告警未确认。`,

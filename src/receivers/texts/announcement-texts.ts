@@ -4,7 +4,12 @@ import { summaryWithObject } from '../../labels/alert-subject.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { Translation } from '../../templates/translations/en.ts';
 import { translationOf } from '../../templates/translations/translations.ts';
-import type { AnnouncedAcknowledgement, AnnouncedEvent, Announcement } from '../announcement.ts';
+import type {
+  AnnouncedAcknowledgement,
+  AnnouncedEvent,
+  AnnouncedMove,
+  Announcement,
+} from '../announcement.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
 import { formatMessage } from './generated-message.ts';
@@ -13,14 +18,19 @@ import { EMAIL_HTML, type Link, literal, PLAIN_TEXT } from './markup.ts';
 import { mostThatFit } from './most-that-fit.ts';
 import { hasActions } from './template-texts.ts';
 
-/** Further acknowledgements are only counted. */
+/** Further acknowledgements and reassignments are only counted. */
 const MAX_LISTED = 10;
 const MAX_ALERT_NAMES = 3;
 /** In characters. */
 const NAME_LENGTH = 100;
 const TEXT_LENGTH = 300;
 /** Red is reserved for pages, and green for resolutions. */
-const TONES = { acknowledged: 'info', handover: 'info', ended: 'warning' } as const;
+const TONES = {
+  acknowledged: 'info',
+  handover: 'info',
+  ended: 'warning',
+  reassigned: 'warning',
+} as const;
 
 export function announcementTexts(
   announcement: Announcement,
@@ -30,10 +40,14 @@ export function announcementTexts(
   const { event, acknowledgements, language } = announcement;
   const t = translationOf(announcement);
   const heading = headingOf(event, acknowledgements, t);
+  const all =
+    event.kind === 'reassigned'
+      ? event.moves.map((each) => moveLines(each, t))
+      : acknowledgements.map((each) => linesOf(event, each, t));
   const message = ({ markup, title = '' }: Layout, fits: Fits = () => true): string => {
     const render = (shown: number): string => {
-      const omitted = acknowledgements.length - shown;
-      const sections = acknowledgements.slice(0, shown).map((each) => linesOf(event, each, t));
+      const omitted = all.length - shown;
+      const sections = all.slice(0, shown);
       if (omitted > 0) sections.push([t.more(omitted)]);
       const links = [linkOf(announcement, externalUrl)];
       return formatMessage(
@@ -48,7 +62,7 @@ export function announcementTexts(
         externalUrl,
       );
     };
-    const listed = Math.min(acknowledgements.length, MAX_LISTED);
+    const listed = Math.min(all.length, MAX_LISTED);
     return mostThatFit(listed + 1, render, fits)?.value ?? render(0);
   };
   return generatedTexts(heading, message, destination);
@@ -80,7 +94,8 @@ export function generatedTexts(
 function linkOf(announcement: Announcement, externalUrl: string): Link {
   const { kind } = announcement.event;
   const { captions } = translationOf(announcement);
-  if (kind === 'ended') return { text: captions.viewAlerts, url: `${externalUrl}/#/alerts` };
+  if (kind === 'ended' || kind === 'reassigned')
+    return { text: captions.viewAlerts, url: `${externalUrl}/#/alerts` };
   const url = ackUrlOf(announcement);
   if (kind === 'handover' && url !== undefined) return { text: captions.takeOver, url };
   return { text: captions.viewAcknowledgements, url: `${externalUrl}/#/acknowledgements` };
@@ -109,6 +124,8 @@ function headingOf(
       if (requester === undefined || others.length > 0) return t.announcement.endedTitle(names);
       return t.announcement.escalatedTitle(names, truncateRunes(requester, NAME_LENGTH));
     }
+    case 'reassigned':
+      return moveHeading(event.moves, t);
     case 'handover':
       return t.announcement.handoverTitle(
         truncateRunes(event.schedule, NAME_LENGTH),
@@ -118,18 +135,53 @@ function headingOf(
   }
 }
 
+function moveHeading(moves: readonly AnnouncedMove[], t: Translation): string {
+  const { reassignedTitle, returnedTitle } = t.announcement;
+  const names = alertNames(
+    moves.flatMap(({ alerts }) => alerts),
+    t,
+  );
+  const holders = truncateRunes([...new Set(moves.map(({ to }) => to))].join(', '), NAME_LENGTH);
+  return (moves.every(({ isReturn }) => isReturn) ? returnedTitle : reassignedTitle)(
+    names,
+    holders,
+  );
+}
+
+function moveLines(move: AnnouncedMove, t: Translation): string[] {
+  const { isReturn, by, note, alerts } = move;
+  const [from, to] = [truncateRunes(move.from, NAME_LENGTH), truncateRunes(move.to, NAME_LENGTH)];
+  const what = subjectText(alerts, t);
+  const byUser = isReturn ? t.announcement.givenBack : t.announcement.reassigned;
+  return [
+    by === undefined
+      ? t.announcement.returned(what, from, to)
+      : byUser(truncateRunes(by, NAME_LENGTH), what, from, to),
+    summaryLine(alerts),
+    note === '' ? '' : t.announcement.comment(truncateRunes(note, TEXT_LENGTH)),
+  ];
+}
+
+/** Empty for several alerts. */
+function summaryLine(alerts: AnnouncedAcknowledgement['alerts']): string {
+  const [only] = alerts.length === 1 ? alerts : [];
+  return only ? truncateRunes(summaryWithObject(only.alert, Pairs.empty), TEXT_LENGTH) : '';
+}
+
+function subjectText(alerts: AnnouncedAcknowledgement['alerts'], t: Translation): string {
+  const names = alertNames(alerts, t);
+  return alerts.length === 1 ? names : t.announcement.alerts(alerts.length, names);
+}
+
 function linesOf(
   event: AnnouncedEvent,
   acknowledgement: AnnouncedAcknowledgement,
   t: Translation,
 ): string[] {
   const { comment, alerts, paged = [], includesNew = false } = acknowledgement;
-  const [only] = alerts.length === 1 ? alerts : [];
   return [
     summaryOf(event, acknowledgement, t),
-    only === undefined
-      ? ''
-      : truncateRunes(summaryWithObject(only.alert, Pairs.empty), TEXT_LENGTH),
+    summaryLine(alerts),
     includesNew ? t.announcement.includesNew : '',
     paged.length === 0 ? '' : t.announcement.paged(truncateRunes(paged.join(', '), TEXT_LENGTH)),
     comment === '' || event.kind === 'ended'
@@ -145,8 +197,7 @@ function summaryOf(
 ): string {
   const { by, takenOverFrom, remainingMs, isWithdrawn, escalatedBy, alerts } = acknowledgement;
   const owner = truncateRunes(by, NAME_LENGTH);
-  const names = alertNames(alerts, t);
-  const what = alerts.length === 1 ? names : t.announcement.alerts(alerts.length, names);
+  const what = subjectText(alerts, t);
   if (escalatedBy !== undefined)
     return t.announcement.escalated(truncateRunes(escalatedBy, NAME_LENGTH), what, owner);
   if (event.kind === 'ended') return t.announcement.ended(what, owner, isWithdrawn);

@@ -71,6 +71,8 @@ export const EN = {
     acknowledgedTitle: (alerts: string, by: string): string => `[ACKNOWLEDGED] ${alerts} by ${by}`,
     endedTitle: (alerts: string): string => `[UNACKNOWLEDGED] ${alerts}`,
     escalatedTitle: (alerts: string, by: string): string => `[ESCALATED] ${alerts} by ${by}`,
+    reassignedTitle: (alerts: string, to: string): string => `[REASSIGNED] ${alerts} to ${to}`,
+    returnedTitle: (alerts: string, to: string): string => `[RETURNED] ${alerts} to ${to}`,
     handoverTitle: (schedule: string, alerts: string, by: string): string =>
       `[HANDOVER] You are on call for ${schedule}. Open: ${alerts}, acknowledged by ${by}`,
     alerts: (count: number, names: string): string => `${count} alerts (${names})`,
@@ -86,6 +88,12 @@ export const EN = {
       `${by} escalated ${alerts}, which ends the acknowledgement by ${owner}.`,
     ended: (alerts: string, owner: string, isWithdrawn: boolean): string =>
       `Still firing: ${alerts}. The acknowledgement by ${owner} ${isWithdrawn ? 'was withdrawn' : 'expired'}.`,
+    reassigned: (by: string, alerts: string, from: string, to: string): string =>
+      `${by} reassigned ${alerts} from ${from} to ${to}.`,
+    givenBack: (by: string, alerts: string, from: string, to: string): string =>
+      `${by} returned ${alerts} from ${from} to ${to}.`,
+    returned: (alerts: string, from: string, to: string): string =>
+      `${alerts} returned from ${from} to ${to} without an acknowledgement.`,
     includesNew: 'New alerts with the same name and severity do not escalate.',
     paged: (people: string): string => `Paged: ${people}`,
     comment: (text: string): string => `Comment: ${text}`,

@@ -63,6 +63,8 @@ export const ZH: Translation = {
     acknowledgedTitle: (alerts, by) => `[已确认] ${alerts}，确认人 ${by}`,
     endedTitle: (alerts) => `[确认已结束] ${alerts}`,
     escalatedTitle: (alerts, by) => `[已升级] ${alerts}，操作人 ${by}`,
+    reassignedTitle: (alerts, to) => `[已转派] ${alerts}，转派给 ${to}`,
+    returnedTitle: (alerts, to) => `[已退回] ${alerts}，退回给 ${to}`,
     handoverTitle: (schedule, alerts, by) =>
       `[交班] 现在由你负责 ${schedule} 值班。仍在触发：${alerts}，确认人 ${by}`,
     alerts: (count, names) => `${count} 条告警（${names}）`,
@@ -74,6 +76,9 @@ export const ZH: Translation = {
     escalated: (by, alerts, owner) => `${by} 升级了 ${alerts}，${owner} 的确认随之结束。`,
     ended: (alerts, owner, isWithdrawn) =>
       `仍在触发：${alerts}。${owner} 的确认${isWithdrawn ? '已撤销' : '已过期'}。`,
+    reassigned: (by, alerts, from, to) => `${by} 将 ${alerts} 从 ${from} 转派给了 ${to}。`,
+    givenBack: (by, alerts, from, to) => `${by} 将 ${alerts} 从 ${from} 退回给了 ${to}。`,
+    returned: (alerts, from, to) => `${alerts} 无人确认，已从 ${from} 退回给 ${to}。`,
     includesNew: '名称和严重程度相同的新告警不会升级。',
     paged: (people) => `已通知：${people}`,
     comment: (text) => `备注：${text}`,
