@@ -1,7 +1,11 @@
 import type { RestartCause } from '../contract/history.ts';
 import type { Flush, IntegrationOutcome } from '../notify/flush.ts';
 
-export type RecordedOutcome = IntegrationOutcome & { readonly restartedBy?: RestartCause };
+export type RecordedOutcome = IntegrationOutcome & {
+  readonly restartedBy?: RestartCause;
+  /** Further causes. They have their own field, because the web UI of 0.14.0 fails on an unknown `restartedBy`. */
+  readonly movedBy?: RestartCause;
+};
 
 /** Tells restarted paging from a repeat. The pipeline gives both the same reason, because receivers know only Alertmanager's. */
 export function withRestartCause(outcome: IntegrationOutcome, flush: Flush): RecordedOutcome {
@@ -13,10 +17,13 @@ export function withRestartCause(outcome: IntegrationOutcome, flush: Flush): Rec
   );
   if (previous === undefined || paging === undefined) return outcome;
   const { shift, restartedAtMs } = paging;
-  if (
-    alerts.some(({ alert, status }) => status === 'firing' && previous.atMs < restartedAtMs(alert))
-  )
-    return { ...outcome, restartedBy: 'acknowledgement end' };
+  const restarted = alerts.find(
+    ({ alert, status }) => status === 'firing' && previous.atMs < restartedAtMs(alert),
+  );
+  if (restarted !== undefined) {
+    const movedBy = paging.step?.movedBy?.(restarted.alert);
+    return { ...outcome, ...(movedBy ? { movedBy } : { restartedBy: 'acknowledgement end' }) };
+  }
   const isNewShift = shift !== undefined && previous.atMs < shift.sinceMs;
   return isNewShift ? { ...outcome, restartedBy: 'handover' } : outcome;
 }

@@ -18,6 +18,8 @@ export interface FlushStep {
   readonly cause: EscalationCause | undefined;
   /** Whether the escalation skips this group, or has yet to reach it with the alert, as after an acknowledgement has ended. */
   readonly awaitsTurn: (alert: Alert) => boolean;
+  /** Undefined unless the alert's last restart was a change of its holder. */
+  readonly movedBy?: (alert: Alert) => 'reassignment' | 'return' | undefined;
 }
 
 /** Selects the integrations of an on-call receiver that a flush notifies. */
@@ -37,6 +39,8 @@ export interface EscalationCause {
   readonly unless: EscalationCondition;
   readonly afterMs: number;
   readonly requestedBy?: string;
+  /** Set if the request was a reassignment, to the name of its target. */
+  readonly reassignedTo?: string;
 }
 
 /**

@@ -126,6 +126,7 @@ export const alerts = {
   'unanswered.noEscalation': 'No further escalation is pending',
 
   'followUp.next': 'Next:',
+  'followUp.return': 'Returns to',
   'followUp.in': 'in',
   'followUp.acknowledged': 'unless acknowledged',
   'followUp.delivered': 'unless delivered',
@@ -198,6 +199,8 @@ export const alerts = {
   'count.resolved': '{n} resolved',
 
   'restartedBy.acknowledgement end': 'Acknowledgement ended',
+  'restartedBy.reassignment': 'Reassigned again',
+  'restartedBy.return': 'Returned after a reassignment',
   'restartedBy.handover': 'Handover',
 
   'reason.first notification': 'First notification',

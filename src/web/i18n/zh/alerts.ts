@@ -125,6 +125,7 @@ export const alerts = {
   'unanswered.noEscalation': '没有待执行的升级',
 
   'followUp.next': '下一位：',
+  'followUp.return': '将退回给',
   'followUp.in': '在',
   'followUp.acknowledged': '后（若未确认）',
   'followUp.delivered': '后（若未送达）',
@@ -197,6 +198,8 @@ export const alerts = {
   'count.resolved': '{n} 条恢复',
 
   'restartedBy.acknowledgement end': '确认已结束',
+  'restartedBy.reassignment': '再次转派',
+  'restartedBy.return': '转派后退回',
   'restartedBy.handover': '值班交接',
 
   'reason.first notification': '首次通知',
