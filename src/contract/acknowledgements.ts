@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { ACKNOWLEDGEMENT_CHANNELS } from './common.ts';
-import { reassignedSchema } from './reassignments.ts';
+import { othersAlertsSchema, reassignedSchema } from './reassignments.ts';
 import { fingerprint } from './requests.ts';
 import {
   array,
@@ -47,6 +47,10 @@ export const acknowledgeRequest = z.object({
     z.optional(z.boolean()),
     "Also covers alerts that join these alerts' incidents with the same name and severity. They notify the first step, but do not escalate.",
   ),
+  includeReassigned: described(
+    z.optional(z.boolean()),
+    "Whether to cover the alerts that a reassignment makes another team's or person's, which stops their escalation. By default, they are skipped unless there are no others.",
+  ),
   via: z.optional(z.enum(['page', 'api', 'chat'])),
 });
 export type AcknowledgeRequest = z.infer<typeof acknowledgeRequest>;
@@ -69,6 +73,7 @@ export const acknowledgementPreviewRequest = z.object({
     z.optional(z.array(fingerprint).check(z.maxLength(MAX_PREVIEWED_ALERTS))),
     'Fingerprints. Defaults to all alerts of `remove`.',
   ),
+  by: acknowledgeRequest.shape.by,
   remove: described(z.optional(text), 'The ID of an acknowledgement that would be removed.'),
 });
 export type AcknowledgementPreviewRequest = z.infer<typeof acknowledgementPreviewRequest>;
@@ -82,6 +87,7 @@ export const acknowledgementPreviewSchema = model(
       string(),
       'The owners of the active acknowledgements of any of the alerts, except `remove`.',
     ),
+    others: optional(array(othersAlertsSchema), 'The alerts that `by` does not hold.'),
     owner: optional(string(), 'The owner of `remove`. Omitted if it has ended for these alerts.'),
   }),
 );
@@ -155,6 +161,10 @@ export const acknowledgementViewSchema = model(
     ),
     allMuted: flag(
       'Only in the response to a request with `group`: it covers muted alerts, because the group has no others.',
+    ),
+    skipped: optional(
+      array(othersAlertsSchema),
+      'Only in the response to its creation: the alerts that `includeReassigned` would have covered.',
     ),
     firing: integer('Number of firing alerts still covered.'),
     page: array(acknowledgedAlertSchema, 'At most 20 of the firing alerts.'),

@@ -15,6 +15,7 @@ export const AUDIT_ACTIONS = [
   'override deleted',
   'shift confirmed',
   'alert escalated',
+  'alert returned',
   'team paged',
 ] as const;
 export type AuditAction = (typeof AUDIT_ACTIONS)[number];

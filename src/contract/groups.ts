@@ -26,6 +26,10 @@ export const followUpViewSchema = model('FollowUpView', 'A pending escalation.',
   ),
   dueAt: timestamp('When the first alert escalates.'),
   alerts: integer(),
+  returnsTo: optional(
+    string(),
+    'Set for the return of reassigned alerts, to the name of their team.',
+  ),
 }));
 export type FollowUpView = Infer<typeof followUpViewSchema>;
 

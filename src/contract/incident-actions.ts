@@ -64,7 +64,7 @@ export const escalationPreviewSchema = model(
     id: string('Opaque. Valid on every replica until the effect changes.'),
     alerts: array(
       string(),
-      'The fingerprints of the alerts that are firing, are not muted and have a next step.',
+      'The fingerprints of the alerts that are firing, are not muted and have a next step. If the requester holds some, only those.',
     ),
     recipients: array(recipientSchema, 'The next steps. Empty if there are none.'),
     restarted: optional(
@@ -88,6 +88,11 @@ export const escalationPreviewSchema = model(
       'The acknowledgements that would end.',
     ),
     to: optional(reassignmentTargetSchema, 'Set for a reassignment.'),
+    isGivenBack: flag("The target is the alerts' own team."),
+    takenFrom: optional(
+      array(string()),
+      'The other teams and people whose escalation a reassignment stops.',
+    ),
     obstacle: optional(
       oneOf(REASSIGNMENT_OBSTACLES),
       'Why nothing would be reassigned: the alerts are `muted`, resolved or without escalation, the target is their `current` one, or it has `nobody` else to page.',

@@ -1,4 +1,14 @@
-import { array, flag, type Infer, model, oneOf, optional, string, timestamp } from './schema.ts';
+import {
+  array,
+  flag,
+  type Infer,
+  integer,
+  model,
+  oneOf,
+  optional,
+  string,
+  timestamp,
+} from './schema.ts';
 
 /** In characters. The note is part of every page, including an SMS. */
 export const MAX_NOTE_LENGTH = 200;
@@ -18,15 +28,41 @@ export const targetsResponseSchema = model('TargetsResponse', 'The possible targ
 }));
 export type TargetsResponse = Infer<typeof targetsResponseSchema>;
 
+export const REASSIGNMENT_KINDS = ['reassigned', 'givenBack', 'returned'] as const;
+
 export const reassignedSchema = model('Reassigned', 'The last reassignment of alerts.', () => ({
+  kind: oneOf(
+    REASSIGNMENT_KINDS,
+    '`givenBack`: a user has reassigned the alerts to their own team. `returned`: the target did not acknowledge them.',
+  ),
   to: reassignmentTargetSchema,
+  holder: string('The team or person that is paged for the alerts now.'),
+  alerts: optional(integer(), 'Number of alerts that it applies to. Omitted if that is all.'),
   by: string(),
-  note: optional(string()),
+  note: optional(string(), 'Omitted once the alerts have returned unanswered.'),
   at: timestamp('When the alerts were reassigned, or when they returned.'),
   hasReturned: flag('The target did not acknowledge them, so their own team is paged again.'),
   people: array(string(), 'Who can acknowledge and escalate them outside their scope.'),
 }));
 export type Reassigned = Infer<typeof reassignedSchema>;
+
+export const othersAlertsSchema = model(
+  'OthersAlerts',
+  "Alerts that are another team's or person's because of a reassignment.",
+  () => ({ holder: string(), alerts: array(string(), 'Fingerprints.') }),
+);
+export type OthersAlerts = Infer<typeof othersAlertsSchema>;
+
+export const reassignedOutsideSchema = model(
+  'ReassignedOutside',
+  'Alerts that a filter omits, although they were reassigned to a team that it selects.',
+  () => ({
+    team: string(),
+    receiver: string('Pass as `receiver` to list them.'),
+    alerts: integer(),
+  }),
+);
+export type ReassignedOutside = Infer<typeof reassignedOutsideSchema>;
 
 export const REASSIGNMENT_OBSTACLES = ['muted', 'current', 'nobody'] as const;
 export type ReassignmentObstacle = (typeof REASSIGNMENT_OBSTACLES)[number];

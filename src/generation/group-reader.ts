@@ -14,6 +14,7 @@ import type {
   Forecasts,
   UpcomingEscalation,
 } from '../on-call/escalation/escalation-view.ts';
+import type { HeldByOthers, Responder } from '../on-call/escalation/holders.ts';
 import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
 import { type DeliveryProblem, deliveryProblems } from '../routing/dispatch/delivery-problems.ts';
 import type { LiveGroup } from '../routing/dispatch/live-group.ts';
@@ -41,6 +42,11 @@ export class GroupReader {
   /** Undefined if escalation is not configured. */
   get escalation(): EscalationView | undefined {
     return this.#generation.escalator?.view;
+  }
+
+  /** See `Holders.heldByOthers`. */
+  heldByOthers(alerts: readonly Alert[], responder: Responder): HeldByOthers {
+    return this.escalation?.holders.heldByOthers(alerts, responder) ?? new Map();
   }
 
   /** The non-empty groups. */

@@ -8,6 +8,7 @@ export const ANSWER_STATUS = {
   wrong_key: 400,
   invalid: 404,
   stale: 409,
+  reassigned: 409,
   expired: 410,
   failed: 500,
   unavailable: 503,

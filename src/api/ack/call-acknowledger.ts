@@ -10,6 +10,8 @@ import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowle
 import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
 import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
+import { holderNames } from '../../explain/reassignments.ts';
+import type { Responder } from '../../on-call/escalation/holders.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import { Acknowledger } from '../../on-call/responding/acknowledger.ts';
 import type { AuditedCaller } from '../audit/audit.ts';
@@ -45,6 +47,8 @@ interface Acknowledged {
 type Handled =
   | Acknowledged
   | { readonly outcome: 'already_acknowledged'; readonly owner: string }
+  /** The announced alerts still escalate, with another team or person than the one who was paged. */
+  | { readonly outcome: 'reassigned'; readonly holder: string }
   /** No announced alert is firing. `expiredCount` of them have ended without a recovery. */
   | { readonly outcome: 'resolved'; readonly expiredCount: number };
 
@@ -69,6 +73,7 @@ export class CallAcknowledger {
 
   /** Resolves after the write. */
   async acknowledge(call: PressedCall, caller: AuditedCaller): Promise<KeyPressResult> {
+    const responder = await this.lookup.responderOf(call.groups);
     // An alert that this replica lacks, or knows only as resolved before the call, may be firing on a peer.
     const known = this.service
       .findAlerts(call.fingerprints)
@@ -76,9 +81,9 @@ export class CallAcknowledger {
     const unknown = call.fingerprints.length - known.length;
     const isFiring = (alert: Alert): boolean => !isResolvedAt(alert, this.clock.now());
     const ongoing = known.filter((alert) => isFiring(alert) || this.#mayBeFlapping(alert));
-    const reassigned = this.lookup.reassignedAmong(ongoing, call.groups);
-    const own = ongoing.filter((alert) => !reassigned.has(alert));
-    const { open, acknowledged } = this.service.byAcknowledgement(own);
+    const { open: all, acknowledged } = this.service.byAcknowledgement(ongoing);
+    const held = this.groups.current.heldByOthers(all, responder);
+    const open = all.filter((alert) => !held.has(alert));
     const current = open.filter((alert) => this.links.isCurrent(call, alert));
     if (current.length === 0 && unknown > 0) return { outcome: 'unavailable' };
     if (current.length === 0 && open.some(isFiring)) return { outcome: 'stale' };
@@ -87,7 +92,9 @@ export class CallAcknowledger {
       call.includeNew &&
       groups.every((alerts) => this.incidents.plan(alerts, { groups: call.groups }).length > 0);
     const results = await Promise.all(
-      groups.map((alerts) => this.#save({ ...call, includeNew: includesNew }, alerts, caller)),
+      groups.map((alerts) =>
+        this.#save({ ...call, includeNew: includesNew }, alerts, responder, caller),
+      ),
     );
     const saved = results.flat();
     if (saved.length === 0 && current.length > 0) return { outcome: 'failed' };
@@ -107,8 +114,9 @@ export class CallAcknowledger {
         others,
       };
     const owner = acknowledged[0]?.[0].by;
-    if (owner === undefined) return { outcome: 'resolved', expiredCount, others };
-    return { outcome: 'already_acknowledged', owner, others };
+    if (owner !== undefined) return { outcome: 'already_acknowledged', owner, others };
+    if (!held.keys().some(isFiring)) return { outcome: 'resolved', expiredCount, others };
+    return { outcome: 'reassigned', holder: holderNames(held).join(', '), others };
   }
 
   /** A firing lasts until a flush has seen its resolution. If the alert returns before then, it is not notified again. */
@@ -135,13 +143,14 @@ export class CallAcknowledger {
   async #save(
     call: PressedCall,
     alerts: readonly Alert[],
+    responder: Responder,
     caller: AuditedCaller,
   ): Promise<readonly Alert[]> {
     const { by, via } = call;
     const includeNew = call.includeNew ? { groups: call.groups, seenAtMs: call.asOfMs } : undefined;
     const request = { alerts, by, via, comment: '', includeNew, includeResolved: true };
     try {
-      await this.acknowledger.acknowledge(request, caller);
+      await this.acknowledger.acknowledge({ ...request, responder, others: 'skip' }, caller);
       return alerts;
     } catch (error) {
       const fields = { component: 'acknowledgements', err: error };
@@ -153,13 +162,14 @@ export class CallAcknowledger {
     }
   }
 
-  /** The unacknowledged alerts of the call's groups, most severe first. The notification log may lack `announced`. */
+  /** The recipient's unacknowledged alerts in the call's groups, most severe first. The notification log may lack `announced`. */
   async #remainingAlerts(
     call: AnsweredCall,
     announced: readonly Alert[],
   ): Promise<readonly Alert[]> {
-    const { alerts, muted } = await this.lookup.firing(call.groups);
-    const byLabels = new Map([...alerts, ...announced].map((alert) => [alert.labels, alert]));
+    const { alerts, muted, others } = await this.lookup.firing(call.groups);
+    const own = alerts.filter((alert) => !others.has(alert));
+    const byLabels = new Map([...own, ...announced].map((alert) => [alert.labels, alert]));
     const unmuted = [...byLabels.values()].filter(({ labels }) => !muted.has(labels));
     return this.service.byAcknowledgement(unmuted).open;
   }

@@ -24,6 +24,7 @@ const FINAL_ANSWERS: readonly Answer['outcome'][] = [
   'confirmed',
   'test',
   'stale',
+  'reassigned',
 ];
 
 interface StatusReply {

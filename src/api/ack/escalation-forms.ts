@@ -50,9 +50,12 @@ export function reassignedStatus(
   nowMs: number,
 ): Markup | undefined {
   if (reassigned === undefined) return undefined;
-  const { to, by, note, at, hasReturned } = reassigned;
+  const { kind, to, holder, alerts, by, note, at } = reassigned;
   const ago = formatElapsed(nowMs - Date.parse(at), texts);
-  const text = hasReturned ? texts.returned(to.name, ago) : texts.reassignedBy(by, to.name, ago);
+  const byUser = kind === 'givenBack' ? texts.givenBack : texts.reassignedBy;
+  const change =
+    kind === 'returned' ? texts.returned(to.name, holder, ago) : byUser(by, to.name, ago);
+  const text = alerts === undefined ? change : texts.appliesTo(alerts, change);
   return markup`<p>${text}${note === undefined ? undefined : markup`<q>${note}</q>`}</p>`;
 }
 
@@ -86,7 +89,7 @@ function reassignmentForm(preview: EscalationPreview, about: Escalatable, texts:
   const name = to?.name ?? '';
   if (obstacle !== undefined) return markup`<p>${texts.obstacle[obstacle](name)}</p>`;
   if (endsOthers(preview, about)) return markup`<p>${texts.escalateInWebUi}</p>`;
-  return markup`${effectOf(preview, texts.reassignmentEffect, texts)}
+  return markup`${effectOf(preview, preview.isGivenBack ? undefined : texts.reassignmentEffect, texts)}
 <form method="post" class="handover escalate"><input type="hidden" name="alert" value="${alerts.join('')}"><input type="hidden" name="to" value="${values.to}">
 ${nameField(values, texts)}
 <label class="field">${texts.note}<input name="comment" value="${values.comment}" maxlength="${MAX_NOTE_LENGTH}" autocomplete="off"></label>
@@ -95,14 +98,15 @@ ${nameField(values, texts)}
 }
 
 function effectOf(
-  { alerts, recipients, acknowledgements, restarted = [] }: EscalationPreview,
+  { alerts, recipients, acknowledgements, restarted = [], takenFrom }: EscalationPreview,
   remark: string | undefined,
   texts: AckTexts,
 ): Markup {
   const ends = acknowledgements.map(({ by }) => markup`<p>${texts.endsAcknowledgement(by)}</p>`);
+  const stops = takenFrom && markup`<p>${texts.stopsEscalation(takenFrom.join(', '))}</p>`;
   const restarts =
     restarted.length === 0 ? undefined : markup`<p>${texts.restarts(namesOf(restarted))}</p>`;
-  return markup`<p>${texts.escalationEffect(namesOf(recipients), alerts.length)} ${remark}</p>${ends}${restarts}`;
+  return markup`<p>${texts.escalationEffect(namesOf(recipients), alerts.length)} ${remark}</p>${stops}${ends}${restarts}`;
 }
 
 /** Whether it would end the acknowledgement of an alert that it does not escalate, which a link may not do. */

@@ -22,6 +22,8 @@ export interface SubmittedForm extends FormValues {
   readonly alerts: ReadonlySet<string>;
   /** When the page was rendered. Alerts that started later were not on it. */
   readonly seenAtMs: number;
+  /** Whether the user has chosen to acknowledge alerts that others hold. */
+  readonly includeReassigned: boolean;
   /** The ID of the acknowledgement to undo. If set, only `by` is used. */
   readonly undo: string | undefined;
   /** The ID of the acknowledgement to update. If set, the selection is not used. */
@@ -51,29 +53,38 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
   const [update] = [...note, ...takeOver, ...extend];
   const [resolve] = fields['resolve'] ?? [];
   const [to] = fields['to'] ?? [];
+  const { reassigned } = fields;
+  const [escalate] = fields['escalate'] ?? [];
   const needsSelection = (update ?? resolve) === undefined;
   const values = { by: authorOf(oneLine(by[0])), comment: (comment[0] ?? '').trim() };
-  const alerts = new Set(alert.flatMap((each) => each.match(FINGERPRINT) ?? []));
+  const alerts = new Set((reassigned ?? alert).flatMap((each) => each.match(FINGERPRINT) ?? []));
+  const noName = missingNameError(needsSelection && escalate === undefined, to);
   return {
     ...values,
     alerts,
     includeNew: fields['include-new'] !== undefined,
+    includeReassigned: reassigned !== undefined,
     seenAtMs: Number(seen[0] ?? Number.NaN),
     undo: undo[0],
     update,
-    escalate: fields['escalate']?.[0],
+    escalate,
     to,
     resolve,
     takeOver: takeOver.length > 0,
     extend: extend.length > 0,
     error:
+      (values.by === '' ? noName : undefined) ??
       validate(values, to === undefined ? MAX_COMMENT_LENGTH : MAX_NOTE_LENGTH) ??
       (needsSelection && alerts.size === 0 ? 'noneSelected' : undefined),
   };
 }
 
+function missingNameError(isAcknowledging: boolean, to: string | undefined): AckError {
+  if (isAcknowledging) return 'noName';
+  return to === undefined ? 'noNameToContinue' : 'noNameToReassign';
+}
+
 function validate({ by, comment }: FormValues, maxCommentLength: number): AckError | undefined {
-  if (by === '') return 'noName';
   if (by.length > MAX_NAME_LENGTH || comment.length > maxCommentLength) return 'tooLong';
   return undefined;
 }

@@ -19,7 +19,14 @@ import type { AckSubject, Notice } from './page.ts';
 
 type AcknowledgementsView = Pick<
   AckSubject,
-  'open' | 'acknowledged' | 'covered' | 'undoable' | 'updatable' | 'canIncludeNew' | 'forMs'
+  | 'open'
+  | 'others'
+  | 'acknowledged'
+  | 'covered'
+  | 'undoable'
+  | 'updatable'
+  | 'canIncludeNew'
+  | 'forMs'
 >;
 
 /** "Acknowledge", and the updates and "Undo" of an acknowledgement, on the page behind an acknowledgement link. */
@@ -36,12 +43,15 @@ export class LinkAcknowledgements {
 
   /** `changedId` gets an undo button even if the browser does not keep the name cookie. */
   view(linked: LinkedAlerts, by: string, changedId: string | undefined): AcknowledgementsView {
-    const { open, acknowledged } = this.service.byAcknowledgement(linked.alerts);
+    const { open: all, acknowledged } = this.service.byAcknowledgement(linked.alerts);
+    const open = all.filter((alert) => !linked.others.has(alert));
+    const others = all.filter((alert) => linked.others.has(alert));
     const undoable = acknowledged
       .map(([each]) => each)
       .filter((each) => canUndoByLink(each, each.id === changedId ? each.by : by));
     return {
       open,
+      others: Map.groupBy(others, (alert) => linked.others.get(alert) ?? ''),
       acknowledged,
       covered: this.service.coveredAlerts(),
       undoable: new Set(undoable.map(({ id }) => id)),
@@ -59,7 +69,7 @@ export class LinkAcknowledgements {
 
   /** Acknowledges the selected alerts that are still unacknowledged, so a repeated submission has no effect. */
   async add(
-    { alerts, groups }: LinkedAlerts,
+    { alerts, groups, responder, others: held }: LinkedAlerts,
     form: SubmittedForm,
     caller: AuditedCaller,
   ): Promise<Outcome> {
@@ -69,14 +79,20 @@ export class LinkAcknowledgements {
     const { open, acknowledged } = this.service.byAcknowledgement(
       selected.filter((alert) => hadBegunBy(firingOf(alert), seenAtMs)),
     );
-    if (open.some((alert) => !isResolvedAt(alert, this.clock.now()))) {
-      const includeNew = form.includeNew === true ? { groups, seenAtMs } : undefined;
-      const request = { alerts: open, by, comment, includeNew, requestId: formId(form) };
-      const { id } = await this.acknowledger.acknowledge({ ...request, via: 'link' }, caller);
-      return { id };
-    }
     // After a double tap, the browser shows the response to the second request.
     const [own] = acknowledged.find(([each]) => canUndoByLink(each, by)) ?? [];
+    const isRepeated =
+      own !== undefined && !form.includeReassigned && open.every((alert) => held.has(alert));
+    if (!isRepeated && open.some((alert) => !isResolvedAt(alert, this.clock.now()))) {
+      const includeNew = form.includeNew === true ? { groups, seenAtMs } : undefined;
+      const request = { alerts: open, by, comment, includeNew, requestId: formId(form) };
+      const others = form.includeReassigned ? 'cover' : 'skip';
+      const { acknowledgement } = await this.acknowledger.acknowledge(
+        { ...request, via: 'link', responder, others },
+        caller,
+      );
+      return { id: acknowledgement.id };
+    }
     if (own !== undefined) return { id: own.id };
     if (this.service.byAcknowledgement(selected).open.length > 0) return { error: 'firedAgain' };
     return { error: this.completeness.defersToOwner ? 'unavailable' : 'nothingToAcknowledge' };

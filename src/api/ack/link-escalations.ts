@@ -14,23 +14,24 @@ import type { ReassignmentChoice } from './escalation-forms.ts';
 export class LinkEscalations {
   constructor(private readonly service: EscalationsService) {}
 
-  preview(linked: readonly Alert[], by: string): Promise<EscalationPreview> {
-    return this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by);
+  preview(
+    { alerts, responder }: LinkedAlerts,
+    by: string,
+    to?: string,
+  ): Promise<EscalationPreview> {
+    return this.service.preview(alerts.slice(0, MAX_ESCALATED_ALERTS), by, to, responder);
   }
 
   /** `to` is the user's choice: undefined before one, and empty for the list of all targets. */
   async reassignment(
-    linked: readonly Alert[],
+    linked: LinkedAlerts,
     by: string,
     to: string | undefined,
   ): Promise<ReassignmentChoice> {
     const { targets } = this.service;
     if (!targets.some((each) => targetId(each) === to))
       return { targets, listsAll: to !== undefined };
-    return {
-      targets,
-      preview: await this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by, to),
-    };
+    return { targets, preview: await this.preview(linked, by, to) };
   }
 
   wasApplied(linked: readonly Alert[], preview: string | undefined): boolean {
@@ -57,7 +58,11 @@ export class LinkEscalations {
     };
     try {
       const { by, to, comment: note } = form;
-      await this.service.escalate(alerts, { preview, by, to, note, authorize }, caller);
+      await this.service.escalate(
+        alerts,
+        { preview, by, to, note, responder: linked.responder, authorize },
+        caller,
+      );
       return { id: preview };
     } catch (error) {
       if (error instanceof CodedError && ['conflict', 'not_found'].includes(error.code))

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CodedError } from '../../base/errors.ts';
+import { CodedError, RejectedChange } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import type { Caller } from '../access/caller.ts';
@@ -38,6 +38,8 @@ export class LinkSubmissions {
         : await this.acknowledgements.undo(form.undo, alerts, form, caller);
     } catch (error) {
       if (error instanceof CodedError && error.code === LIMIT_EXCEEDED) return { error: 'limit' };
+      if (error instanceof RejectedChange && error.reason?.type === 'reassigned')
+        return { error: 'reassigned' };
       if (error instanceof CodedError && error.code === 'conflict') return { error: 'noIncident' };
       this.#logger.error('failed to save acknowledgement', { err: error });
       return { error: 'saveFailed' };

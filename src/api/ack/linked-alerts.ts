@@ -16,6 +16,7 @@ import { parseMatchersUtf8 } from '../../labels/matchers/matcher-utf8.ts';
 import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
+import type { HeldByOthers, Responder } from '../../on-call/escalation/holders.ts';
 import { compareBy, rankOf } from '../ext/alerts/sort-order.ts';
 import { groupKeysOf, groupLabelsText, type Notified, NotifiedGroups } from './notified-groups.ts';
 
@@ -24,8 +25,10 @@ export interface LinkedAlerts {
   /** The group labels that the groups share. Empty if they are no longer known. */
   readonly labels: Pairs;
   readonly alerts: readonly Alert[];
-  /** The mutes of the alerts that an answer covers only if the user selects them. Empty for a reassigned alert. */
+  /** The mutes of the alerts that an answer covers only if the user selects them. */
   readonly muted: ReadonlyMap<LabelSet, readonly MuteView[]>;
+  readonly responder: Responder;
+  readonly others: HeldByOthers;
   /** From `linkedGroup`. Includes the groups that continue the link's own after a route edit. */
   readonly groups: ReadonlySet<string>;
 }
@@ -79,23 +82,11 @@ export class LinkedAlertsLookup {
     return { status, alerts, expiredCount };
   }
 
-  /**
-   * Selects the alerts that a reassignment has given to others than the link's recipients, whose answer would stop the
-   * target's escalation. Empty if that is all of them, because the user can then only have meant those.
-   */
-  reassignedAmong(alerts: readonly Alert[], linked: ReadonlySet<string>): ReadonlySet<Alert> {
-    const groups = this.groups.current;
-    const targetOf = (alert: Alert): string | undefined => {
-      const record = groups.escalation?.lastReassignmentOf([alert]);
-      return record?.hasReturned === false ? record.target : undefined;
-    };
-    const reassigned = alerts.filter((alert) => targetOf(alert) !== undefined);
-    if (reassigned.length === 0) return new Set();
-    const own = [...groups.all()]
-      .filter(({ group }) => group.route.reassignedTo && linked.has(linkedGroup(group.key)))
-      .map(({ group }) => group.route.reassignedTo);
-    const away = reassigned.filter((alert) => !own.includes(targetOf(alert)));
-    return new Set(away.length < alerts.length ? away : []);
+  /** Whom the link was sent to. Avoids the scan of `firing` unless that matters. */
+  async responderOf(linked: ReadonlySet<string>): Promise<Responder> {
+    return this.groups.current.escalation?.holders.hasReassignments === true
+      ? (await this.firing(linked)).responder
+      : { kind: 'recipient', groupKeys: [] };
   }
 
   /** Several receivers can have the same group, so alerts are deduplicated. */
@@ -127,13 +118,14 @@ export class LinkedAlertsLookup {
       ranked.push({ alert, rank: rankOf(alert) });
     });
     const alerts = (yield* sortedInSteps(ranked, compareBy('severity'))).map(({ alert }) => alert);
-    for (const { labels } of this.reassignedAmong(alerts, linked))
-      muted.set(labels, muted.get(labels) ?? []);
+    const responder = { kind: 'recipient', groupKeys: [...groupLabels.keys()] } as const;
     const isMuted = ({ labels }: Alert): boolean => muted.has(labels);
     return {
       labels: commonPairs([...groupLabels.values()]),
       alerts: [...alerts.filter((alert) => !isMuted(alert)), ...alerts.filter(isMuted)],
       muted,
+      responder,
+      others: groups.heldByOthers(alerts, responder),
       groups: linked,
     };
   }

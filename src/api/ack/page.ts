@@ -20,7 +20,13 @@ import { MAX_COMMENT_LENGTH } from './form.ts';
 import { htmlDocument, nameField, unsavedWarning } from './layout.ts';
 import type { EndedAlerts } from './linked-alerts.ts';
 import { type Markup, markup } from './markup.ts';
-import { acknowledgeForm, MAX_CHECKBOXES, mutedSelection, selection } from './selection.ts';
+import {
+  acknowledgeForm,
+  MAX_CHECKBOXES,
+  mutedSelection,
+  othersForm,
+  selection,
+} from './selection.ts';
 import {
   type AckTexts,
   type Language,
@@ -94,18 +100,22 @@ function noticeOf(notice: Notice, texts: AckTexts): Markup {
 function subject(about: AckSubject, texts: AckTexts, nowMs: number): Markup {
   const { labels, open } = about;
   const isUrgent = needsAnswer(about);
+  const others = Array.from(about.others, (held) => {
+    const [holder, alerts] = held;
+    return markup`<h2>${texts.heldBy(alerts.length, holder)}</h2>${alertList(alerts, about, texts, nowMs)}${othersForm(held, about, texts, nowMs)}`;
+  });
   return markup`<p class="group">${pairs(labels, labels.names)}</p>${reassignedStatus(about, texts, nowMs)}
 ${isUrgent ? selection(about, texts, nowMs) : status(about, texts, nowMs)}
 ${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}${targetLinks(about, texts)}${resolveForm(about, texts)}
-${mutedSelection(about, texts, nowMs)}
+${others}${mutedSelection(about, texts, nowMs)}
 ${open.length === 0 ? undefined : acknowledgeForm(about, texts, { nowMs, isUrgent })}
 `;
 }
 
-/** Undefined if only muted alerts are unacknowledged, which have their own heading. */
+/** Undefined if only muted or others' alerts are unacknowledged, which have their own heading. */
 function status(about: AckSubject, texts: AckTexts, nowMs: number): Markup | undefined {
   const { open, ended, mayLackAlerts } = about;
-  if (open.length > 0) return undefined;
+  if (open.length > 0 || about.others.size > 0) return undefined;
   if (mayLackAlerts) return markup`<p>${texts.statusUnknown}</p>`;
   if (ended === undefined) return markup`<p>${texts.allAcknowledged}</p>`;
   const { status: end, alerts, expiredCount } = ended;

@@ -15,8 +15,10 @@ export const MAX_CHECKBOXES = 100;
 const MAX_ALERTS = 10_000;
 
 export interface Selectable extends AlertContext {
-  /** Unacknowledged firing alerts, in display order. */
+  /** The recipient's unacknowledged firing alerts, in display order. */
   readonly open: readonly Alert[];
+  /** The other unacknowledged firing alerts, by the name of their holder. */
+  readonly others: ReadonlyMap<string, readonly Alert[]>;
   /** Whether an open alert belongs to an incident of the link. */
   readonly canIncludeNew: boolean;
   /** Duration of an acknowledgement; 0 lasts until the alerts resolve. */
@@ -45,10 +47,9 @@ export function mutedSelection(
   const isMuted = ({ labels }: Alert): boolean => about.muted.has(labels);
   const skipped = about.open.filter(isMuted);
   if (skipped.length === 0) return undefined;
-  const hasReassigned = skipped.some(({ labels }) => about.muted.get(labels)?.length === 0);
   const offered = about.open.slice(0, MAX_ALERTS).filter(isMuted);
-  return markup`<h2>${(hasReassigned ? texts.mutedOrReassigned : texts.muted)(skipped.length)}</h2>
-<p class="quiet">${hasReassigned ? texts.reassignedEffect : texts.mutedEffect}</p>
+  return markup`<h2>${texts.muted(skipped.length)}</h2>
+<p class="quiet">${texts.mutedEffect}</p>
 ${checkboxes(offered, texts.showMore, about, texts, nowMs)}`;
 }
 
@@ -58,13 +59,33 @@ export function acknowledgeForm(
   texts: AckTexts,
   { nowMs, isUrgent }: { readonly nowMs: number; readonly isUrgent: boolean },
 ): Markup {
-  const latestMs = open.reduce((latest, each) => Math.max(latest, firingSinceOf(each)), nowMs);
   return markup`<form method="post" id="acknowledge"${isUrgent ? markup` class="sticky"` : undefined}>
-<input type="hidden" name="seen" value="${latestMs}">
+${seenField(open, nowMs)}
 ${nameField(values, texts)}
 <label class="field">${texts.comment}<input name="comment" value="${values.comment}" maxlength="${MAX_COMMENT_LENGTH}" autocomplete="off"></label>
 <button${isUrgent ? markup` class="primary"` : undefined}>${texts.button}</button>
 </form>`;
+}
+
+/** Collapsed, and a form of its own, so that no tap on the main button stops another team's escalation. */
+export function othersForm(
+  [holder, alerts]: readonly [string, readonly Alert[]],
+  { values }: Selectable,
+  texts: AckTexts,
+  nowMs: number,
+): Markup {
+  const offered = alerts.slice(0, MAX_ALERTS);
+  return markup`<details><summary>${texts.acknowledgeFor(holder)}</summary>
+<p>${texts.stopsEscalation(holder)}</p>
+<form method="post" class="handover escalate">${seenField(offered, nowMs)}
+${nameField(values, texts)}
+<button name="reassigned" value="${offered.map(fingerprintOf).join('')}">${texts.acknowledgeFor(holder)}</button>
+</form></details>`;
+}
+
+function seenField(alerts: readonly Alert[], nowMs: number): Markup {
+  const latestMs = alerts.reduce((latest, each) => Math.max(latest, firingSinceOf(each)), nowMs);
+  return markup`<input type="hidden" name="seen" value="${latestMs}">`;
 }
 
 function checkboxes(

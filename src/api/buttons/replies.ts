@@ -64,7 +64,7 @@ export function replyText(result: PressResult, options: ReplyOptions): string {
   return [outcomeText(result, options), ...remainingLines(result.others, language)].join('\n');
 }
 
-/** Whether alerts may remain unacknowledged after the press. */
+/** Whether the user's alerts may remain unacknowledged after the press. */
 export function needsAction(result: PressResult): boolean {
   return 'others' in result ? result.others.count > 0 : result.outcome !== 'test';
 }
@@ -84,6 +84,8 @@ function outcomeText(
     }
     case 'already_acknowledged':
       return phrases.alreadyAcknowledged(short(result.owner));
+    case 'reassigned':
+      return phrases.reassigned(short(result.holder));
     case 'resolved':
       return endedReply(result.expiredCount, phrases);
   }

@@ -68,12 +68,13 @@ function fieldOf(
   upcoming: readonly UpcomingEscalation[],
   recipients: RecipientReader,
 ): Pick<GroupStatus, 'followUps'> {
-  const followUps = upcoming.map(({ rule, dueMs, alerts }): FollowUpView => ({
+  const followUps = upcoming.map(({ rule, dueMs, alerts, returnsTo }): FollowUpView => ({
     ...recipientAt(recipients, rule.receiver, dueMs),
     ...(recipients.isEveryone(rule.receiver) && { person: EVERYONE }),
     unless: rule.unless,
     dueAt: toTimestamp(dueMs),
     alerts,
+    ...(returnsTo !== undefined && { returnsTo }),
   }));
   return followUps.length === 0 ? {} : { followUps };
 }

@@ -1,3 +1,4 @@
+import { TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import type { FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { NOTIFY_REASONS } from '../../contract/history.ts';
@@ -17,23 +18,34 @@ export function isSkipped({ kind }: TimelineEvent): boolean {
 
 /**
  * One event per run of attempts, so that retries and repeats do not bury the first notification. A success
- * ends a run of failures, and a failure ends a run of repeats. The end of an acknowledgement ends both.
+ * ends a run of failures, and a failure ends a run of repeats. The end of an acknowledgement, a reassignment and a return end both.
  */
 export function attemptEvents(
   attempts: readonly Attempt[],
   acknowledgements: readonly TimelineEvent[],
+  moveTimesMs: readonly number[] = [],
 ): readonly TimelineEvent[] {
   const endsMs = acknowledgements
     .filter(({ kind }) => kind === 'unacknowledged')
-    .map(({ at }) => Date.parse(at));
-  const periods = Map.groupBy(
-    attempts,
-    ({ atMs }) => endsMs.filter((endMs) => endMs <= atMs).length,
-  );
-  return [...periods].flatMap(([period, own]) => periodEvents(own, period > 0));
+    .map(({ at }) => Date.parse(at))
+    // A reassignment ends the acknowledgement, and is the cause of both.
+    .filter(
+      (endMs) =>
+        !moveTimesMs.some((atMs) => endMs >= atMs && endMs <= atMs + 2 * TIME_TOLERANCE_MS),
+    );
+  const startsMs = [...endsMs, ...moveTimesMs].sort((a, b) => a - b);
+  const periods = Map.groupBy(attempts, ({ atMs }) => startsMs.findLast((each) => each <= atMs));
+  return [...periods].flatMap(([startMs, own]) => {
+    if (startMs === undefined) return periodEvents(own, 'fired');
+    return periodEvents(own, endsMs.includes(startMs) ? 'unacknowledged' : 'moved');
+  });
 }
 
-function periodEvents(attempts: readonly Attempt[], isResumed: boolean): readonly TimelineEvent[] {
+function periodEvents(
+  attempts: readonly Attempt[],
+  start: 'fired' | 'unacknowledged' | 'moved',
+): readonly TimelineEvent[] {
+  const isResumed = start !== 'fired';
   return [...Map.groupBy(attempts, integrationKey).values()].flatMap((own) => {
     const runs: Attempt[][] = [];
     const open = new Map<string, Attempt[]>();
@@ -58,7 +70,12 @@ function periodEvents(attempts: readonly Attempt[], isResumed: boolean): readonl
       return events.with(events.indexOf(first), { ...first, reason: 'first notification' });
     if (!isResumed || first?.reason !== 'repeat interval elapsed' || first.status !== 'firing')
       return events;
-    return events.with(events.indexOf(first), { ...first, resumed: true });
+    // After a reassignment or a return, its own event gives the reason.
+    const { reason: _repeat, ...restarted } = first;
+    return events.with(
+      events.indexOf(first),
+      start === 'moved' ? restarted : { ...first, resumed: true },
+    );
   });
 }
 

@@ -11,7 +11,7 @@ const acknowledgeDocs: SectionDocs = {
     link_key_file:
       'Enables [acknowledgement links](../guides/acknowledgements.md#acknowledge-from-a-notification). The first line is the signing key: at least 32 characters, and the same on all replicas. An optional second line is a previous key that is still accepted.',
     announce_to:
-      'Receivers whose chat and email integrations are [told who acknowledged](../guides/acknowledgements.md#announce-acknowledgements) the alerts that they were notified of.',
+      'Receivers whose chat and email integrations are [told who acknowledged](../guides/acknowledgements.md#announce-acknowledgements) the alerts that they were notified of, and of [reassignments](incident-actions.md#announcements).',
     ...buttonServiceKeys,
   },
 };

@@ -12,17 +12,27 @@ import { type Chain, isSkippedWhenMuted, type Link, type Step } from './chain.ts
 import type { EscalationDeps } from './deps.ts';
 import type { DueTime } from './due-time.ts';
 import type { ChainChange } from './escalation-labels.ts';
+import { Holders } from './holders.ts';
 import { arrivalOf, type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
 import type { Incidents } from './incidents.ts';
 import { arrivalsAt, type LiveIncident } from './live-incident.ts';
 import { isSkipped, notifiesAuthor } from './requester.ts';
 import { type FiringAlert, isStepMuted, situationOf } from './read-situation.ts';
 import type { Reassignment } from './reassignment-kind.ts';
+import { isOwnTeamActive } from './reassigned-groups.ts';
+import { type ReturnTime, returnTimes, UNANSWERED } from './return-times.ts';
 import { parseTarget, type Targets } from './targets.ts';
 
 export interface UpcomingEscalation extends DueTime {
   readonly rule: EscalationRule;
   readonly alerts: number;
+  /** Set for the return of reassigned alerts, to the name of their own team. */
+  readonly returnsTo?: string;
+}
+
+interface Forecast {
+  readonly pending: readonly PendingStep<FiringAlert>[];
+  readonly returns: ReadonlyMap<FiringAlert, ReturnTime>;
 }
 
 interface AlertRecord {
@@ -31,10 +41,11 @@ interface AlertRecord {
 }
 
 /** The dry runs of one request. The groups of an incident's steps share one. */
-export type Forecasts = Map<LiveIncident, readonly PendingStep<FiringAlert>[]>;
+export type Forecasts = Map<LiveIncident, Forecast>;
 
 /** Read-only access to the facts that the escalator acts on. */
 export class EscalationView {
+  readonly holders: Holders;
   readonly #incidents: Incidents;
   readonly #groups: GroupOperations;
   readonly #deps: EscalationDeps;
@@ -43,6 +54,7 @@ export class EscalationView {
     this.#groups = groups;
     this.#incidents = incidents;
     this.#deps = deps;
+    this.holders = new Holders(deps);
   }
 
   get rules(): EscalationRules {
@@ -103,10 +115,11 @@ export class EscalationView {
     const incident = this.#incidents.existing(group);
     if (incident === undefined) return [];
     const { chain } = incident;
-    const pending = forecasts.get(incident) ?? (yield* this.#pending(incident));
-    forecasts.set(incident, pending);
-    const upcoming: UpcomingEscalation[] = [];
-    for (const timer of pending) {
+    const forecast = forecasts.get(incident) ?? (yield* this.#forecast(incident));
+    forecasts.set(incident, forecast);
+    const upcoming =
+      chain[0].route === group.route ? this.#returns(group.route, forecast, isWanted) : [];
+    for (const timer of forecast.pending) {
       const next = this.#firstUnmuted(timer);
       if (next === undefined) continue;
       const { from } = timer.link;
@@ -196,7 +209,8 @@ export class EscalationView {
     if (reassignedTo === undefined || (own !== undefined && isEscalated(own))) return own;
     const requestedBy = this.#lastGiven(group)?.record.by;
     const cause = { from: origin.options.receiver, unless: 'acknowledged', afterMs: 0 } as const;
-    return requestedBy === undefined ? cause : { ...cause, requestedBy };
+    if (requestedBy === undefined) return cause;
+    return { ...cause, requestedBy, reassignedTo: parseTarget(reassignedTo).name };
   }
 
   /** Undefined unless a reassignment has given one of the group's alerts to its chain, or has returned one. */
@@ -260,11 +274,42 @@ export class EscalationView {
     return last;
   }
 
-  *#pending(incident: LiveIncident): Steps<readonly PendingStep<FiringAlert>[]> {
+  *#forecast(incident: LiveIncident): Steps<Forecast> {
     const { chain, facts } = incident;
     const situation = situationOf(incident, undefined, this.#groups, this.#deps);
     yield;
-    return advance(chain, facts, { ...situation, isDryRun: true }).pending;
+    const progress = advance(chain, facts, { ...situation, isDryRun: true });
+    const returns =
+      chain[0].route.reassignedTo === undefined
+        ? new Map()
+        : returnTimes(chain, progress, situation, this.#deps.directory);
+    return { pending: progress.pending, returns };
+  }
+
+  /** One item for all alerts, at the time of the first. */
+  #returns(
+    { origin }: Route,
+    { returns }: Forecast,
+    isWanted: (labels: LabelSet) => boolean,
+  ): UpcomingEscalation[] {
+    const due = [...returns]
+      .filter(
+        ([each, { dueMs }]) => isWanted(each.labels) && isOwnTeamActive(each, dueMs, this.#deps),
+      )
+      .map(([, time]) => time);
+    if (origin === undefined || due.length === 0) return [];
+    const { dueMs, unless, afterMs } = due.reduce((a, b) => (b.dueMs < a.dueMs ? b : a));
+    const { receiver } = origin.options;
+    const rule = { ...UNANSWERED, unless, afterMs, receiver };
+    return [
+      {
+        rule,
+        dueMs,
+        hold: undefined,
+        alerts: due.length,
+        returnsTo: this.targets.nameOf(receiver),
+      },
+    ];
   }
 
   /** The step that a timer will page: its own, or a later one if time intervals will mute that. */

@@ -2,13 +2,24 @@ import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Progress } from './advance.ts';
-import type { Chain, Step } from './chain.ts';
+import type { Chain } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import type { LiveIncident } from './live-incident.ts';
 import { type FiringAlert, isStepMuted } from './read-situation.ts';
 import type { Reassignment } from './reassignment-kind.ts';
 import { returnTimes } from './return-times.ts';
 import type { Situation } from './situation.ts';
+
+/** While time intervals mute all of an alert's own chains, a return would only end the target's repeats. */
+export function isOwnTeamActive(
+  { labels }: FiringAlert,
+  atMs: number,
+  { chains, muters }: EscalationDeps,
+): boolean {
+  return chains.tree
+    .match(labels)
+    .some((route) => chains.find(route) && !isStepMuted({ route }, muters, atMs));
+}
 
 /** Moves alerts between their own incident and those of the targets that they were reassigned to. */
 export class ReassignedGroups {
@@ -77,25 +88,15 @@ export class ReassignedGroups {
     this.fill(incident);
     this.#flushIfGiven(source);
     if (source.route.reassignedTo === undefined) return Infinity;
-    const isFallback = ({ route }: Step): boolean =>
-      directory.steps.get(route.options.receiver)?.target.kind === 'fallback';
     const { due = [], later = [] } = Object.groupBy(
-      returnTimes(chain, progress, situation, isFallback),
-      ([, dueMs]) => (dueMs <= situation.nowMs ? 'due' : 'later'),
+      returnTimes(chain, progress, situation, directory),
+      ([, { dueMs }]) => (dueMs <= situation.nowMs ? 'due' : 'later'),
     );
-    const returning = due.filter(([alert]) => this.#isOwnTeamActive(alert, situation.nowMs));
+    const returning = due.filter(([alert]) => isOwnTeamActive(alert, situation.nowMs, this.#deps));
     reassignments.markReturned(
       returning.flatMap(([{ alert }]) => reassignments.currentOf(alert) ?? []),
     );
-    return later.reduce((nextMs, [, dueMs]) => Math.min(nextMs, dueMs), Infinity);
-  }
-
-  /** While time intervals mute all of an alert's own chains, a return would only end the target's repeats. */
-  #isOwnTeamActive({ labels }: FiringAlert, nowMs: number): boolean {
-    const { chains, muters } = this.#deps;
-    return chains.tree
-      .match(labels)
-      .some((route) => chains.find(route) && !isStepMuted({ route }, muters, nowMs));
+    return later.reduce((nextMs, [, { dueMs }]) => Math.min(nextMs, dueMs), Infinity);
   }
 
   /** Returns the alerts whose target the configuration no longer has. */

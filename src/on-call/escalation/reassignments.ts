@@ -12,7 +12,7 @@ import { Records } from '../../cluster/records/records.ts';
 import { type LabelSet, lowHalfOf } from '../../labels/label-set.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { StoredAlerts } from './incident-ends.ts';
-import { type Reassignment, REASSIGNMENT_KIND } from './reassignment-kind.ts';
+import { type Reassignment, REASSIGNMENT_KIND, reassignmentKey } from './reassignment-kind.ts';
 
 /** Estimated heap space of a record without its note. */
 const RECORD_BYTES = 700;
@@ -72,6 +72,11 @@ export class Reassignments {
   /** Calls `listener` with the records that this replica has changed in one action. */
   onLocalChange(listener: Listener): void {
     this.#localListeners.push(listener);
+  }
+
+  /** The version of the record that has won on this replica. */
+  latestVersionOf(record: Reassignment): Reassignment | undefined {
+    return this.#records.get(reassignmentKey(record));
   }
 
   /** The last record for each of the alert's targets, including those of earlier firings. Oldest first. */

@@ -1,6 +1,7 @@
 // "Return": when a target's steps have run out or failed. Pure, like `advance`, whose result it reads.
 import { MINUTE_MS } from '../../base/duration.ts';
 import type { EscalationRule } from '../../notify/escalation-rule.ts';
+import type { Directory } from '../people/directory.ts';
 import { UNDELIVERED } from '../people/steps.ts';
 import type { Progress } from './advance.ts';
 import type { Step } from './chain.ts';
@@ -15,16 +16,23 @@ export const UNANSWERED: Omit<EscalationRule, 'receiver'> = {
   afterMs: 10 * MINUTE_MS,
 };
 
-/** When each open alert that waits for no further step returns to its own chain, in wall-clock milliseconds. */
+export interface ReturnTime extends Pick<EscalationRule, 'unless' | 'afterMs'> {
+  /** Wall-clock milliseconds. */
+  readonly dueMs: number;
+}
+
+/** When each open alert that waits for no further step returns to its own chain. */
 export function returnTimes<A extends RuleAlert>(
   chain: readonly Step[],
   { incident, pending }: Progress<A>,
   situation: Situation<A>,
-  isFallback: (step: Step) => boolean,
-): ReadonlyMap<A, number> {
+  { steps }: Pick<Directory, 'steps'>,
+): ReadonlyMap<A, ReturnTime> {
+  const isFallback = ({ route }: Step): boolean =>
+    steps.get(route.options.receiver)?.target.kind === 'fallback';
   const { resumed, isolation } = situation;
   const escalating = new Set(pending.flatMap(({ alerts }) => alerts));
-  const timesMs = new Map<A, number>();
+  const times = new Map<A, ReturnTime>();
   for (const alert of situation.alerts) {
     if (alert.isAcknowledged || alert.isMuted || alert.awaitsResend || escalating.has(alert))
       continue;
@@ -42,7 +50,8 @@ export function returnTimes<A extends RuleAlert>(
     const fallbackMs = rule === UNDELIVERED ? reached.map((each) => each.arrival.atMs) : [];
     const sinceMs = Math.max(arrival.atMs, arrival.sinceMs, ...fallbackMs);
     const arrivals = arrival.kind === 'running' ? [arrival] : [];
-    timesMs.set(alert, dueTimeOf({ rule, sinceMs, from, arrivals, resumed, isolation }).dueMs);
+    const { dueMs } = dueTimeOf({ rule, sinceMs, from, arrivals, resumed, isolation });
+    times.set(alert, { unless: rule.unless, afterMs: rule.afterMs, dueMs });
   }
-  return timesMs;
+  return times;
 }

@@ -72,7 +72,12 @@ export class Targets {
   peopleOf(id: string): readonly string[] {
     const first = this.receiverOf(id);
     const chain = first === undefined ? [] : this.#chainOf(first);
-    return [...new Set(chain.flatMap(({ receiver }) => this.#peopleAt(receiver)))];
+    return [...new Set(chain.flatMap(({ receiver }) => this.peopleAt(receiver)))];
+  }
+
+  /** The name of the team that a route's receiver belongs to. */
+  nameOf(team: string): string {
+    return this.#scheduleOf(team)?.config.name ?? team;
   }
 
   /** The receivers by the name of their schedule, or else their own. Only those that a route uses have integrations. */
@@ -167,10 +172,11 @@ export class Targets {
       .filter(
         ({ receiver }) => 'method' in (this.#deps.directory.steps.get(receiver)?.target ?? {}),
       )
-      .flatMap(({ receiver }) => this.#peopleAt(receiver));
+      .flatMap(({ receiver }) => this.peopleAt(receiver));
   }
 
-  #peopleAt(receiver: string): readonly string[] {
+  /** Everyone whom a step can page now. */
+  peopleAt(receiver: string): readonly string[] {
     const { roster, directory, clock } = this.#deps;
     const target = directory.steps.get(receiver)?.target;
     if (target?.kind === 'person') return [target.person];

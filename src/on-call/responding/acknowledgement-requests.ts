@@ -22,7 +22,8 @@ import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { wasShown } from '../acknowledgements/coverage.ts';
 import { requiredLabels } from '../acknowledgements/inclusion.ts';
 import { requestIdOf } from '../acknowledgements/repeated-request.ts';
-import { Acknowledger } from './acknowledger.ts';
+import type { Responder } from '../escalation/holders.ts';
+import { type Acknowledged, Acknowledger } from './acknowledger.ts';
 
 /** A client of the API. Its methods throw if it lacks a name or the scope. */
 export interface ScopedCaller extends AuditedCaller {
@@ -40,8 +41,11 @@ interface Selection {
   readonly allMuted: boolean;
 }
 
-interface Created extends Pick<Selection, 'allMuted'> {
-  readonly acknowledgement: Acknowledgement;
+type Created = Acknowledged & Pick<Selection, 'allMuted'>;
+
+/** A verified person takes precedence over the name `by`, which may be a display name. */
+export function userResponder({ identity }: AuditedCaller, by: string | undefined): Responder {
+  return { kind: 'user', name: identity?.person ?? by };
 }
 
 /** Selects and authorizes the alerts of the API's requests to change acknowledgements. */
@@ -61,8 +65,9 @@ export class AcknowledgementRequests {
     const by = caller.requiredAuthor(request.by);
     const requestId = request.key === undefined ? undefined : requestIdOf([by, request]);
     const known = requestId === undefined ? undefined : this.acknowledgements.get(requestId);
-    if (known !== undefined) return { acknowledgement: known, allMuted: false };
-    const { comment = '', via = 'api', forMs, startedBy } = request;
+    if (known !== undefined) return { acknowledgement: known, skipped: new Map(), allMuted: false };
+    const { comment = '', via = 'api', forMs, startedBy, includeReassigned } = request;
+    const chosen = includeReassigned === true ? 'cover' : 'skip';
     const startedByMs = startedBy === undefined ? Infinity : Date.parse(startedBy);
     const { selected, allMuted } = this.#select(request, caller);
     const alerts = selected.filter((each) => wasShown(each, startedByMs));
@@ -76,7 +81,7 @@ export class AcknowledgementRequests {
       throw new RejectedChange('conflict', 'none of these alerts is firing', { type: 'notFiring' });
     // A reassignment gives no access to the alerts that follow.
     if (request.includeNew === true) caller.checkAlerts(alerts);
-    const acknowledgement = await this.acknowledger.acknowledge(
+    const acknowledged = await this.acknowledger.acknowledge(
       {
         alerts,
         by,
@@ -84,13 +89,15 @@ export class AcknowledgementRequests {
         comment,
         forMs,
         requestId,
+        responder: userResponder(caller, by),
+        others: includeReassigned === undefined ? 'if alone' : chosen,
         ...(request.includeNew === true && {
           includeNew: { scopeLabels: (labels) => caller.permissions?.scopeLabels(labels) ?? [] },
         }),
       },
       caller,
     );
-    return { acknowledgement, allMuted };
+    return { ...acknowledged, allMuted };
   }
 
   /** @throws CodedError `not_found`, `LIMIT_EXCEEDED` */

@@ -1,13 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import type { Alert } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { Audit, type AuditedCaller } from '../../api/audit/audit.ts';
+import { Clock } from '../../base/clock.ts';
+import { RejectedChange } from '../../base/errors.ts';
 import { formatRfc3339Millis } from '../../base/time/time-format.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import type { AuditedState } from '../../contract/audit.ts';
+import { holderNames } from '../../explain/reassignments.ts';
+import { ActiveGroups } from '../../generation/active-groups.ts';
 import type { Acknowledgement } from '../acknowledgements/acknowledgement.ts';
 import { AcknowledgementsService } from '../acknowledgements/acknowledgements.service.ts';
 import type { AcknowledgeRequest, UpdateResult } from '../acknowledgements/acknowledgements.ts';
 import type { UpdateRequest } from '../acknowledgements/updates.ts';
+import type { HeldByOthers, Responder } from '../escalation/holders.ts';
 import { IncidentAcknowledgements } from '../messages/inclusions/incident-acknowledgements.ts';
 import type { InclusionScope } from '../messages/inclusions/plan-inclusions.ts';
 
@@ -19,6 +24,14 @@ interface Acknowledging extends Omit<AcknowledgeRequest, 'forMs' | 'inclusionsOf
   readonly forMs?: number | undefined;
   /** Set to include the alerts that join the incidents. */
   readonly includeNew?: InclusionScope | undefined;
+  readonly responder: Responder;
+  /** What to do with the alerts that others hold. `if alone` covers them if the request names no other alerts. */
+  readonly others: 'skip' | 'cover' | 'if alone';
+}
+
+export interface Acknowledged {
+  readonly acknowledgement: Acknowledgement;
+  readonly skipped: HeldByOthers;
 }
 
 /** Changes acknowledgements and writes their audit entries, for the API, links, buttons and calls. */
@@ -27,24 +40,36 @@ export class Acknowledger {
   constructor(
     private readonly service: AcknowledgementsService,
     private readonly incidents: IncidentAcknowledgements,
+    private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws CodedError `conflict`, `unavailable`, `LIMIT_EXCEEDED` */
-  async acknowledge(
-    { forMs = this.config.current.acknowledgeForMs, includeNew, ...request }: Acknowledging,
-    caller: AuditedCaller,
-  ): Promise<Acknowledgement> {
-    const inclusionsOf = includeNew && this.incidents.planner(includeNew);
-    const created = await this.service.acknowledge({ ...request, forMs, inclusionsOf });
+  async acknowledge(acknowledging: Acknowledging, caller: AuditedCaller): Promise<Acknowledged> {
+    const { responder, others, includeNew, forMs, ...request } = acknowledging;
+    const alerts = request.alerts.filter(
+      (alert) => request.includeResolved === true || !isResolvedAt(alert, this.clock.now()),
+    );
+    const held = this.groups.current.heldByOthers(alerts, responder);
+    const isAlone = held.size === alerts.length;
+    const isCovered = others === 'cover' || (others === 'if alone' && isAlone);
+    const skipped: HeldByOthers = isCovered ? new Map() : held;
+    if (isAlone && skipped.size > 0) throw heldByOthersError(skipped);
+    const created = await this.service.acknowledge({
+      ...request,
+      alerts: alerts.filter((alert) => !skipped.has(alert)),
+      forMs: forMs ?? this.config.current.acknowledgeForMs,
+      inclusionsOf: includeNew && this.#inclusionPlanner(includeNew),
+    });
     await this.audit.record(caller, {
       action: 'alerts acknowledged',
       target: created.id,
       claimedUser: request.by,
       after: acknowledgementState(created),
     });
-    return created;
+    return { acknowledgement: created, skipped };
   }
 
   /** A request that changes nothing is not audited. @throws CodedError `not_found`, `LIMIT_EXCEEDED` */
@@ -79,6 +104,22 @@ export class Acknowledger {
     });
     return true;
   }
+
+  /** The alerts that follow a reassigned one are its own team's, so it includes none. */
+  #inclusionPlanner(scope: InclusionScope): NonNullable<AcknowledgeRequest['inclusionsOf']> {
+    const plan = this.incidents.planner(scope);
+    const holders = this.groups.current.escalation?.holders;
+    return (alerts) => plan(alerts.filter((alert) => holders?.targetOf(alert) === undefined));
+  }
+}
+
+function heldByOthersError(held: HeldByOthers): RejectedChange {
+  const name = holderNames(held).join(', ');
+  return new RejectedChange(
+    'conflict',
+    `not acknowledged: these alerts are with ${name}; set includeReassigned to stop their escalation`,
+    { type: 'reassigned', name },
+  );
 }
 
 export function acknowledgementState(acknowledgement: Acknowledgement): AuditedState {

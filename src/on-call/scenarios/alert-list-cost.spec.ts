@@ -122,7 +122,9 @@ it('previews a failing group once for a page of its firings', async () => {
 it('pauses while it previews the escalation of an acknowledged group', async () => {
   await engine.until('02:01:00');
   await engine.acknowledge(NAMES);
-  const plan = engine.app.get(EscalationPlanner).plan([...engine.store.values()].slice(-1), 'ann');
+  const plan = engine.app
+    .get(EscalationPlanner)
+    .plan([...engine.store.values()].slice(-1), { by: 'ann' });
   lookups.mockClear();
   while (lookups.mock.calls.length < 2) plan.next();
   expect(lookups.mock.calls.length).toBeLessThan(100);

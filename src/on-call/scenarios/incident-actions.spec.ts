@@ -274,10 +274,13 @@ describe('Escalate now', () => {
     await until(2);
     await acknowledge();
     const links = replicas.a.parts.app.get(LinkEscalations);
-    const linked = replicas.a.firing.slice(0, 1);
-    const { id, alerts } = await settle(links.preview(linked, 'ada'));
+    const link = stub<LinkedAlerts>({
+      alerts: replicas.a.firing.slice(0, 1),
+      muted: new Map(),
+      responder: { kind: 'recipient', groupKeys: [] },
+    });
+    const { id, alerts } = await settle(links.preview(link, 'ada'));
     const form = readForm(`by=ada&alert=${alerts.join('')}`, (name) => name);
-    const link = stub<LinkedAlerts>({ alerts: linked, muted: new Map() });
     expect(await settle(links.submit(id, link, form, responderOf()))).toEqual({
       error: 'notEscalated',
     });

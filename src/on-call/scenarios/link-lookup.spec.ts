@@ -57,7 +57,7 @@ describe('an answer of the own team after it has reassigned one alert', () => {
   it('covers only the other one on the link page', async () => {
     const [, browser] = await reassigned();
     await browser.load();
-    expect(browser.html).toContain('1 alert reassigned or muted');
+    expect(browser.html).toContain('1 alert with bob');
     await browser.press('seen');
     expect(browser.notice).toBe('Acknowledged: 1 alert.');
   });

@@ -29,7 +29,8 @@ function FollowUp({ of }: { readonly of: FollowUpView }): ReactElement {
     <span className="who-line">
       <Icon name="clock" size={13} />
       <span>
-        {t('followUp.next')} {visibleText(recipientName(of))} {t('followUp.in')}{' '}
+        {t(of.returnsTo ? 'followUp.return' : 'followUp.next')}{' '}
+        {visibleText(of.returnsTo ?? recipientName(of))} {t('followUp.in')}{' '}
         <Countdown to={of.dueAt} /> {t(`followUp.${of.unless}`)}
       </span>
     </span>

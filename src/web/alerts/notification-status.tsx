@@ -33,7 +33,7 @@ export function NotificationStatus({ group }: { readonly group: AlertGroup }): R
   return (
     <span className="who">
       {unanswered !== undefined && <UnansweredLines of={unanswered} total={counts.total} />}
-      <ReassignedLine of={group.reassigned} />
+      <ReassignedLine of={group} />
       {silence !== undefined && <Silenced by={silence} />}
       <Inhibited group={group} />
       {problems.map((one) => (

@@ -1,6 +1,5 @@
 import type { ReactElement } from 'react';
-import type { AlertDetail, UnansweredPage } from '../../contract/alerts.ts';
-import type { Reassigned } from '../../contract/reassignments.ts';
+import type { AlertDetail, AlertGroup, UnansweredPage } from '../../contract/alerts.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
@@ -33,18 +32,19 @@ export function UnansweredLines({
 }
 
 export function ReassignedLine({
-  of,
+  of: { reassigned: of, counts },
 }: {
-  readonly of: Reassigned | undefined;
+  readonly of: Partial<Pick<AlertGroup, 'reassigned' | 'counts'>>;
 }): ReactElement | null {
   const t = useT();
   if (of === undefined) return null;
-  const names = { to: visibleText(of.to.name), who: visibleText(of.by) };
+  const names = { to: of.holder, from: of.to.name, who: of.by };
   return (
     <span className="who-line">
       <Icon name="send" size={13} />
       <span>
-        {t(of.hasReturned ? 'reassign.returned' : 'reassign.by', names)}
+        {visibleText(t(`reassign.${of.kind}`, names))}
+        {of.alerts && ` · ${t('escalate.count', { n: of.alerts, of: counts?.total ?? 0 })}`}
         {of.note !== undefined && <span className="who-comment">{visibleText(of.note)}</span>}
       </span>
     </span>
@@ -52,27 +52,21 @@ export function ReassignedLine({
 }
 
 /** Renders only the alert's reassignment, if any, unless an escalation waits for its acknowledgement. */
-export function UnansweredBanner({
-  alert: { unanswered, reassigned, groups },
-}: {
-  readonly alert: AlertDetail;
-}): ReactElement {
+export function UnansweredBanner({ alert }: { readonly alert: AlertDetail }): ReactElement {
   const t = useT();
-  if (unanswered === undefined) return <ReassignedLine of={reassigned} />;
-  const mayReturn = reassigned !== undefined && reassigned.hasReturned !== true;
+  const { unanswered, groups } = alert;
+  if (unanswered === undefined) return <ReassignedLine of={alert} />;
   return (
     <div className="unanswered">
       <UnansweredLines of={unanswered} />
-      <ReassignedLine of={reassigned} />
+      <ReassignedLine of={alert} />
       <FollowUps of={groups} />
-      {unanswered.paged.length > 0 &&
-        !mayReturn &&
-        groups.every(({ followUps }) => followUps === undefined) && (
-          <span className="who-line">
-            <Icon name="alert" size={13} />
-            {t('unanswered.noEscalation')}
-          </span>
-        )}
+      {unanswered.paged.length > 0 && groups.every(({ followUps }) => followUps === undefined) && (
+        <span className="who-line">
+          <Icon name="alert" size={13} />
+          {t('unanswered.noEscalation')}
+        </span>
+      )}
     </div>
   );
 }

@@ -101,7 +101,9 @@ function EscalateDialog(props: EscalateProps & { readonly action: Action }): Rea
       await refetch();
       throw new Error(t(`${action}.outdated`), { cause: failure });
     }
-    return t('named', { text: t(`${action}.done`, { who }), name });
+    const kind = preview?.isGivenBack ? 'givenBack' : 'reassigned';
+    const moved = preview?.to && t(`reassign.${kind}`, { to: preview.to.name, who: by });
+    return t('named', { text: visibleText(moved ?? t('escalate.done', { who })), name });
   };
   return (
     <FormDialog
@@ -167,11 +169,19 @@ function TargetField({
 function Effect({ of: preview }: { readonly of: EscalationPreview }): ReactElement {
   const t = useT();
   const who = namesOf(preview.recipients);
-  const { restarted = [], otherAlerts: redirected = 0, to, obstacle } = preview;
-  const effect = t(to === undefined ? 'escalate.text' : 'reassign.text', { who });
+  const { restarted = [], otherAlerts: redirected = 0, to, obstacle, takenFrom } = preview;
+  const effect = t(to === undefined || preview.isGivenBack ? 'escalate.text' : 'reassign.text', {
+    who,
+  });
   const none = t(obstacle === undefined ? 'escalate.none' : `reassign.${obstacle}`, {
     to: visibleText(to?.name ?? ''),
   });
+  const remarks = [
+    takenFrom &&
+      t('acknowledge.includeReassignedText', { holder: visibleText(takenFrom.join(', ')) }),
+    redirected > 0 && t('escalate.redirected', { n: redirected }),
+    restarted.length > 0 && t('escalate.restarts', { who: namesOf(restarted) }),
+  ].filter(Boolean);
   return (
     <>
       <p className="dialog-text">{who === '' ? none : effect}</p>
@@ -181,12 +191,7 @@ function Effect({ of: preview }: { readonly of: EscalationPreview }): ReactEleme
           {otherAlerts > 0 && <strong>{t('escalate.others', { n: otherAlerts })}</strong>}
         </p>
       ))}
-      {redirected > 0 && (
-        <p className="dialog-text">{t('escalate.redirected', { n: redirected })}</p>
-      )}
-      {restarted.length > 0 && (
-        <p className="dialog-text">{t('escalate.restarts', { who: namesOf(restarted) })}</p>
-      )}
+      {remarks.length > 0 && <p className="dialog-text">{remarks.join(' ')}</p>}
     </>
   );
 }

@@ -24,11 +24,12 @@ export function useAcknowledgements(
 
 export function useAcknowledgementPreview(
   alerts: string[],
+  by: string,
 ): UseQueryResult<AcknowledgementPreview> {
   return useQuery({
-    queryKey: ['acknowledgements', 'preview', alerts],
+    queryKey: ['acknowledgements', 'preview', alerts, by],
     gcTime: 0,
-    queryFn: ({ signal }) => fetchAcknowledgementPreview({ alerts }, signal),
+    queryFn: ({ signal }) => fetchAcknowledgementPreview({ alerts, by }, signal),
   });
 }
 

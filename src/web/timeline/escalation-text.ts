@@ -7,12 +7,18 @@ import { useLanguage, useT } from '../i18n/i18n.tsx';
 export function useEscalationText(): (cause: EscalationCause) => string {
   const t = useT();
   const language = useLanguage();
-  return ({ from, unless, afterMs, requestedBy }) =>
-    t(`escalatedFrom.${requestedBy === undefined ? unless : 'requested'}`, {
-      who: visibleText(requestedBy ?? ''),
-      from: visibleText(from),
-      after: formatDuration(afterMs, language),
-    });
+  return ({ from, unless, afterMs, requestedBy, reassignedTo: to }) =>
+    t(
+      to
+        ? 'reassign.reassigned'
+        : `escalatedFrom.${requestedBy === undefined ? unless : 'requested'}`,
+      {
+        to: visibleText(to ?? ''),
+        who: visibleText(requestedBy ?? ''),
+        from: visibleText(from),
+        after: formatDuration(afterMs, language),
+      },
+    );
 }
 
 /** Why a group notified. Alerts enter an escalation group only by escalating. */

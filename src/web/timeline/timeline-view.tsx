@@ -123,8 +123,11 @@ function Title({
   const t = useT();
   const { kind, status, integration = '', index = 0, muted, receivers = [], by } = of;
   const receiver = visibleText(recipientName({ receiver: '', ...of }));
+  const who = visibleText(by ?? '');
   const updateText = useUpdateText();
   if (of.update !== undefined) return <strong>{updateText(of.update)}</strong>;
+  const names = { to: of.reassignedTo?.name ?? '', from: of.returnedFrom ?? '', who };
+  if (of.reassignment) return <strong>{t(`reassign.${of.reassignment}`, names)}</strong>;
   if (of.expired === true) return <strong>{t('timeline.expired')}</strong>;
   if (kind === 'resolved' && expiry !== undefined)
     return (
@@ -139,12 +142,7 @@ function Title({
   switch (kind) {
     case 'fired':
     case 'escalated':
-      if (of.reassignedTo !== undefined)
-        return (
-          <strong>{t('timeline.reassigned', { receiver, who: visibleText(by ?? '') })}</strong>
-        );
-      if (by !== undefined)
-        return <strong>{t(`timeline.${kind}.by`, { receiver, who: visibleText(by) })}</strong>;
+      if (by !== undefined) return <strong>{t(`timeline.${kind}.by`, { receiver, who })}</strong>;
       return (
         <strong>
           {t(isFallback(of) ? 'timeline.fallback' : `timeline.${kind}`, { receiver })}
@@ -167,21 +165,9 @@ function Title({
     case 'acknowledged':
     case 'unacknowledged':
     case 'resolved':
-      if (of.included ?? of.continued)
-        return (
-          <strong>
-            {t(of.included ? 'timeline.included' : 'acknowledge.continued', {
-              who: visibleText(by ?? ''),
-            })}
-          </strong>
-        );
-      return (
-        <strong>
-          {by === undefined
-            ? t(`timeline.${kind}`)
-            : t(`timeline.${kind}.by`, { who: visibleText(by) })}
-        </strong>
-      );
+      if (of.included) return <strong>{t('timeline.included', { who })}</strong>;
+      if (of.continued) return <strong>{t('acknowledge.continued', { who })}</strong>;
+      return <strong>{t(`timeline.${kind}${by === undefined ? '' : '.by'}`, { who })}</strong>;
     case 'sent':
     case 'failed':
     case 'unknown':

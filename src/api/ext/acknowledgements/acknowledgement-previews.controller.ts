@@ -6,8 +6,13 @@ import {
   type AcknowledgementPreviewRequest,
   acknowledgementPreviewSchema,
 } from '../../../contract/acknowledgements.ts';
+import { othersView } from '../../../explain/reassignments.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
 import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
+import { userResponder } from '../../../on-call/responding/acknowledgement-requests.ts';
+import type { Caller } from '../../access/caller.ts';
+import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { MESSAGE_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ExtController } from '../common/ext-controller.ts';
@@ -17,6 +22,7 @@ export class AcknowledgementPreviewsController {
   constructor(
     private readonly service: AcknowledgementsService,
     private readonly acknowledgements: Acknowledgements,
+    private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
   ) {}
 
@@ -30,7 +36,8 @@ export class AcknowledgementPreviewsController {
   })
   preview(
     @Body({ schema: acknowledgementPreviewRequest })
-    { alerts, remove }: AcknowledgementPreviewRequest,
+    { alerts, remove, by: claimed = '' }: AcknowledgementPreviewRequest,
+    @CurrentCaller() caller: Caller,
   ): AcknowledgementPreview {
     const covered = this.service.coveredAlerts();
     const fingerprintsOf = (id = ''): readonly string[] =>
@@ -44,9 +51,14 @@ export class AcknowledgementPreviewsController {
       .flatMap((id) => this.acknowledgements.get(id) ?? []);
     const owners = affected.filter(({ id }) => id !== remove).map(({ by }) => by);
     const owner = affected.find(({ id }) => id === remove)?.by;
+    const others = this.groups.current.heldByOthers(
+      this.service.findAlerts(alerts ?? []),
+      userResponder(caller, caller.author(claimed.trim()) || caller.identity?.name),
+    );
     return {
       forMs: this.config.current.acknowledgeForMs,
       owners: [...new Set(owners)].sort(),
+      ...(others.size > 0 && { others: othersView(others) }),
       ...(owner !== undefined && { owner }),
     };
   }

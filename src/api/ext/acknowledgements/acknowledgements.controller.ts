@@ -5,6 +5,7 @@ import { ActiveConfig } from '../../../config/active-config.ts';
 import type { Acknowledgement } from '../../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { AcknowledgementRequests } from '../../../on-call/responding/acknowledgement-requests.ts';
+import { othersView } from '../../../explain/reassignments.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
@@ -70,7 +71,7 @@ export class AcknowledgementsController {
     bodyLimits: EXT_BODY,
     response: acknowledgementViewSchema,
     errors: {
-      409: 'None of the alerts is firing, all have fired again since `startedBy`, or `includeNew` is set and none is in an incident.',
+      409: 'None of the alerts is firing, all have fired again since `startedBy` or are with others, or `includeNew` is set and none is in an incident.',
       503: 'The server is waiting for the data directory, and has received none of the alerts.',
     },
   })
@@ -80,8 +81,12 @@ export class AcknowledgementsController {
   ): Promise<AcknowledgementView> {
     if ((body.alerts === undefined) === (body.group === undefined))
       throw invalid('body', 'expected either "alerts" or "group"');
-    const { acknowledgement, allMuted } = await this.requests.create(body, caller);
-    return { ...this.#view(acknowledgement), ...(allMuted && { allMuted }) };
+    const { acknowledgement, allMuted, skipped } = await this.requests.create(body, caller);
+    return {
+      ...this.#view(acknowledgement),
+      ...(allMuted && { allMuted }),
+      ...(skipped.size > 0 && { skipped: othersView(skipped) }),
+    };
   }
 
   @Post(':id/updates')

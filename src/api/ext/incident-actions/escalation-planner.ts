@@ -26,6 +26,7 @@ import {
   type AlertStep,
   EscalationRequests,
 } from '../../../on-call/escalation/escalation-requests.ts';
+import type { Responder } from '../../../on-call/escalation/holders.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
 import type { Route } from '../../../routing/tree/route.ts';
 import { digestOf, recipientsOf } from './previews.ts';
@@ -39,6 +40,15 @@ interface Plan {
   /** The digests of the previews that list everyone whom the plan pages: its own, and one that also lists the requester's restart. */
   readonly digests: readonly string[];
   readonly preview: EscalationPreview;
+}
+
+export interface PlanRequest {
+  /** Undefined if the requester is unknown. */
+  readonly by?: string | undefined;
+  /** Set to reassign the alerts. */
+  readonly to?: string | undefined;
+  /** Defaults to the user `by`. */
+  readonly responder?: Responder | undefined;
 }
 
 /** A firing, unmuted alert on one of its routes. */
@@ -70,18 +80,22 @@ export class EscalationPlanner {
     return all.filter(({ origin }) => origin !== undefined && matched.has(origin));
   }
 
-  /** `by` is undefined if the requester is unknown. With `to`, reassigns the alerts. @throws CodedError `not_found` */
-  *plan(selected: readonly Alert[], by: string | undefined, to?: string): Steps<Plan> {
+  /** @throws CodedError `not_found` */
+  *plan(selected: readonly Alert[], request: PlanRequest): Steps<Plan> {
+    const { by, to, responder = { kind: 'user', name: by } } = request;
     const nowMs = this.clock.now();
     const groups = this.groups.current;
     const source = { groups, acknowledgements: this.acknowledgements, nowMs };
     const reassignment =
-      to === undefined ? undefined : yield* planReassignment(selected, { to, by }, source);
+      to === undefined
+        ? undefined
+        : yield* planReassignment(selected, { to, by, responder }, source);
     const routed = yield* this.#routed(selected);
+    const held = groups.heldByOthers(selected, responder);
+    const mine = routed.filter(({ alert }) => !held.has(alert));
+    const meant = mine.length > 0 ? mine : routed;
     const own: RouteEffect[] = [];
-    yield* forEachInSteps(reassignment ? [] : routed, (each) =>
-      own.push(this.#escalated(each, by)),
-    );
+    yield* forEachInSteps(reassignment ? [] : meant, (each) => own.push(this.#escalated(each, by)));
     const alerts = reassignment?.alerts.map(({ alert }) => alert) ?? escalatedAlerts(own);
     const labelSets = new Set(alerts.map(({ labels }) => labels));
     const all = [...new Set(alerts.flatMap((alert) => this.requests.acknowledgementsOf(alert)))];
@@ -133,8 +147,7 @@ export class EscalationPlanner {
         by: each.by,
         otherAlerts: othersOf(each.id).length,
       })),
-      ...(reassignment && { to: reassignment.to }),
-      ...(reassignment?.obstacle && { obstacle: reassignment.obstacle }),
+      ...(reassignment && reassignmentFields(reassignment)),
       ...(routed.some(({ group }) => groups.escalation?.canReassign(group.route)) && {
         canReassign: true as const,
       }),
@@ -202,6 +215,20 @@ export class EscalationPlanner {
     const first = escalation.sentWith(group.route, alert);
     return next.length === 0 ? first : first.filter((route) => !escalation.notifies(route, by));
   }
+}
+
+function reassignmentFields({
+  to,
+  obstacle,
+  alerts,
+  takenFrom,
+}: ReassignmentPlan): Partial<EscalationPreview> {
+  return {
+    to,
+    ...(obstacle && { obstacle }),
+    ...(!obstacle && alerts.every(({ isHome }) => isHome) && { isGivenBack: true }),
+    ...(takenFrom.length > 0 && { takenFrom }),
+  };
 }
 
 /** Includes the previous reassignment, so that a preview is outdated once a colleague has acted. */

@@ -13,6 +13,7 @@ import { type TargetsResponse, targetsResponseSchema } from '../../../contract/r
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { assigneeTest } from '../../../explain/reassignments.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { userResponder } from '../../../on-call/responding/acknowledgement-requests.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
@@ -56,7 +57,8 @@ export class EscalationsController {
     @CurrentCaller() caller: Caller,
   ): Promise<EscalationPreview> {
     const requester = caller.author(by.trim()) || caller.identity?.name;
-    return this.service.preview(await this.#find(alerts), requester, to);
+    const responder = userResponder(caller, requester);
+    return this.service.preview(await this.#find(alerts), requester, to, responder);
   }
 
   @Post()
@@ -84,7 +86,15 @@ export class EscalationsController {
       caller.checkAlerts(affected.filter((each) => !isAssignee(each)));
     await this.service.escalate(
       await this.#find(body.alerts),
-      { preview, by, to, note, allowsAnonymousPreview: true, authorize },
+      {
+        preview,
+        by,
+        to,
+        note,
+        responder: userResponder(caller, by),
+        allowsAnonymousPreview: true,
+        authorize,
+      },
       caller,
     );
   }

@@ -16,19 +16,19 @@ import {
   type AlertStep,
   EscalationRequests,
 } from '../../../on-call/escalation/escalation-requests.ts';
+import type { Responder } from '../../../on-call/escalation/holders.ts';
 import { Reassignments } from '../../../on-call/escalation/reassignments.ts';
 import { targetId } from '../../../on-call/escalation/targets.ts';
 import { Acknowledger } from '../../../on-call/responding/acknowledger.ts';
 import { Audit, type AuditedCaller } from '../../audit/audit.ts';
-import { EscalationPlanner } from './escalation-planner.ts';
+import { EscalationPlanner, type PlanRequest } from './escalation-planner.ts';
 import { recipientsOf } from './previews.ts';
 
-export interface Confirmation {
+export interface Confirmation extends PlanRequest {
   /** The ID of the preview that the user saw. */
   readonly preview: string;
   readonly by: string;
-  /** The target of a reassignment, and its note. */
-  readonly to?: string | undefined;
+  /** For the target of a reassignment. */
   readonly note?: string | undefined;
   /** Also accepts a preview that was requested without a name, and so may notify `by`. */
   readonly allowsAnonymousPreview?: boolean;
@@ -56,27 +56,33 @@ export class EscalationsService {
   }
 
   /** @throws CodedError `not_found` for an unknown target */
-  async preview(alerts: readonly Alert[], by?: string, to?: string): Promise<EscalationPreview> {
-    return (await this.slices.run(this.planner.plan(alerts, by, to))).preview;
+  async preview(
+    alerts: readonly Alert[],
+    by?: string,
+    to?: string,
+    responder?: Responder,
+  ): Promise<EscalationPreview> {
+    return (await this.slices.run(this.planner.plan(alerts, { by, to, responder }))).preview;
   }
 
   /** A retry has no effect. @throws CodedError `conflict`, `not_found` */
   async escalate(
     alerts: readonly Alert[],
-    { preview, by, to, note = '', allowsAnonymousPreview = false, authorize }: Confirmation,
+    { preview, note = '', allowsAnonymousPreview = false, authorize, ...request }: Confirmation,
     caller: AuditedCaller,
   ): Promise<void> {
+    const { by, to } = request;
     const seen = parsePreviewId(alerts, preview);
     // Without a pause, so that nothing changes between the check and the request.
-    let plan = finish(this.planner.plan(seen.alerts, by, to));
+    let plan = finish(this.planner.plan(seen.alerts, request));
     if (!plan.digests.includes(seen.digest) && allowsAnonymousPreview)
-      plan = finish(this.planner.plan(seen.alerts, undefined, to));
+      plan = finish(this.planner.plan(seen.alerts, { to }));
     authorize(plan.affected);
     if (plan.preview.alerts.length === 0 || !plan.digests.includes(seen.digest)) {
       if (this.wasApplied(alerts, preview)) return;
       throw new CodedError(
         'conflict',
-        conflictOf(finish(this.planner.plan(alerts, by, to)).preview),
+        conflictOf(finish(this.planner.plan(alerts, request)).preview),
       );
     }
     const { reassignment } = plan;
@@ -121,7 +127,10 @@ export class EscalationsService {
     await Promise.all([
       this.requests.reassign(alerts, { digest, by, note, target: targetId(to) }),
       this.#audit(
-        alerts.map(({ alert }) => [alert.labels, after]),
+        alerts.map(({ alert, isHome }) => [
+          alert.labels,
+          isHome ? { ...after, isGivenBack: true } : after,
+        ]),
         by,
         caller,
       ),

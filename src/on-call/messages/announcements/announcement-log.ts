@@ -34,13 +34,19 @@ const ANNOUNCEMENT_KIND: RecordKind<AnnouncementRecord> = {
 };
 
 /**
- * An event of an acknowledgement. `attempt` and `acknowledged` are logged when an attempt starts, and `owner` when the attempts
+ * An event of an acknowledgement, or a reassignment or return with its number of alerts. `attempt` and `acknowledged` are logged when an attempt starts, and `owner` when the attempts
  * have ended, with the number of takeovers. Releases up to 0.6.0 log only `acknowledged`. A handover is identified by the start
  * of its shift.
  */
-export type Topic = 'attempt' | 'acknowledged' | `owner ${number}` | 'ended' | `handover ${number}`;
+export type Topic =
+  | 'attempt'
+  | 'acknowledged'
+  | `owner ${number}`
+  | 'ended'
+  | `handover ${number}`
+  | `moved ${number}`;
 
-type Entry = [topic: Topic, audienceKey: string, acknowledgementId: string];
+type Entry = [topic: Topic, audienceKey: string, subjectId: string];
 
 /** The announcements that any replica has sent. */
 @Injectable()

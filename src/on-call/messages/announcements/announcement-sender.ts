@@ -31,8 +31,10 @@ const RATE_LIMITED: SendResult = {
 
 /** An announcement to one audience. */
 export interface Message {
-  readonly audience: Audience;
+  readonly audience: Omit<Audience, 'alerts'>;
   readonly event: AnnouncedEvent;
+  /** Empty for a reassignment, whose event has the alerts. */
+  readonly alerts: Audience['alerts'];
   /** The keys of its pending events. */
   readonly causes: readonly string[];
   /** Called at the start of each attempt. */
@@ -77,11 +79,11 @@ export class AnnouncementSender {
 
   #start(
     generation: Generation,
-    { audience, event, onStart }: Message,
+    { audience, event, alerts, onStart }: Message,
   ): Promise<SendResult> | undefined {
     // The directory's owner may have sent it. It stays due, and the takeover brings the owner's log.
     if (this.completeness.defersToOwner) return undefined;
-    const { integration, notification, alerts } = audience;
+    const { integration, notification } = audience;
     const acknowledgements = Array.from(alerts, ([each, covered]) => ({
       ...announced(each, covered, notification.nowMs, generation),
       escalatedBy: event.kind === 'ended' ? this.requests.requesterOf(each) : undefined,

@@ -4,6 +4,7 @@ import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { DeliveryModule } from '../../../notify/delivery/delivery.module.ts';
 import { GenerationModule } from '../../../generation/generation.module.ts';
+import { EscalationModule } from '../../escalation/escalation.module.ts';
 import { OnCallModule } from '../on-call.module.ts';
 import { AnnouncementLog } from './announcement-log.ts';
 import { AnnouncementSender } from './announcement-sender.ts';
@@ -17,6 +18,7 @@ import { IdleSender } from './idle-sender.ts';
     CompletenessModule,
     RecordsModule,
     DeliveryModule,
+    EscalationModule,
     OnCallModule,
     GenerationModule,
   ],

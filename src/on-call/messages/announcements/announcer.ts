@@ -13,6 +13,8 @@ import { AckLinks } from '../../acknowledgements/links.ts';
 import type { AcknowledgeConfig } from '../../acknowledgements/schema.ts';
 import { lastTakeover } from '../../acknowledgements/updates.ts';
 import { linkedPerson } from '../../acknowledgements/with-ack-link.ts';
+import type { Reassignment } from '../../escalation/reassignment-kind.ts';
+import { Reassignments } from '../../escalation/reassignments.ts';
 import { AcknowledgementEnds } from '../acknowledgement-ends.ts';
 import type { Generation } from '../../../generation/generation.ts';
 import { Handovers } from '../handovers.ts';
@@ -23,6 +25,7 @@ import { AnnouncementSender, type Message } from './announcement-sender.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import { type Audience, findAudiences, findNewMembers } from './audiences.ts';
 import { isAnnouncedToAll, type NotifiedChannels } from './audiences.ts';
+import { findMoveAudiences, moveKey } from './move-audiences.ts';
 import { type EventsByKey, MAX_WAIT_MS, PendingEvents } from './pending-events.ts';
 
 /** Selects the sending order. One key for all events, so that one replica combines them. */
@@ -46,7 +49,7 @@ interface Queue {
   readonly findUnsent: (generation: Generation, events: EventsByKey) => Steps<readonly Message[]>;
 }
 
-/** Announces acknowledgements and their ends to `acknowledge.announce_to`, and open incidents at a handover. */
+/** Announces acknowledgements, their ends, reassignments and returns to `acknowledge.announce_to`, and open incidents at a handover. */
 @Injectable()
 export class Announcer implements Reloadable<Loaded> {
   #receivers: ReadonlySet<string> = new Set();
@@ -56,6 +59,7 @@ export class Announcer implements Reloadable<Loaded> {
     acknowledgements: Acknowledgements,
     ends: AcknowledgementEnds,
     handovers: Handovers,
+    private readonly reassignments: Reassignments,
     private readonly router: Router,
     private readonly sender: AnnouncementSender,
     private readonly log: AnnouncementLog,
@@ -70,6 +74,7 @@ export class Announcer implements Reloadable<Loaded> {
     /* oxlint-disable typescript/unbound-method -- `#queue` binds them */
     const owned = this.#queue(this.#ownerMessages, { isShared: false, limit });
     const ended = this.#queue(this.#endMessages, { isShared: true, limit });
+    const moved = this.#queue(this.#moveMessages, { isShared: true, limit });
     // Keyed by receiver or step ID, so the configuration limits their number.
     const handedOver = this.#queue(this.#handoverMessages, { isShared: true, limit: Infinity });
     /* oxlint-enable typescript/unbound-method */
@@ -80,10 +85,14 @@ export class Announcer implements Reloadable<Loaded> {
       const isRecent = clock.now() - endMsOf(acknowledgement) <= MAX_WAIT_MS;
       if (this.#receivers.size > 0 && isRecent) ended.events.add(acknowledgement.id);
     });
+    reassignments.onChange((records) => this.#queueMoves(moved.events, records));
     handovers.onHandover((receiver) => handedOver.events.add(receiver));
     const announce = (): Promise<unknown> => {
-      if (!this.#hasResumed && connection.isReady) this.#resume(owned.events, acknowledgements.all);
-      return Promise.all([owned, handedOver, ended].map((queue) => this.#announce(queue)));
+      if (!this.#hasResumed && connection.isReady) {
+        this.#resume(owned.events, acknowledgements.all);
+        this.#queueMoves(moved.events, reassignments.values());
+      }
+      return Promise.all([owned, handedOver, ended, moved].map((queue) => this.#announce(queue)));
     };
     scheduler.every('announcements', OUTBOX_INTERVAL_MS, announce, { isOptional: () => true });
   }
@@ -111,6 +120,12 @@ export class Announcer implements Reloadable<Loaded> {
     const sinceMs = this.clock.now() - MAX_WAIT_MS;
     for (const each of this.#receivers.size > 0 ? all : [])
       if ((lastTakeover(each) ?? each).atMs >= sinceMs) events.add(each.id, this.#peerWaitMs);
+  }
+
+  #queueMoves(events: PendingEvents, records: Iterable<Reassignment>): void {
+    const sinceMs = this.clock.now() - MAX_WAIT_MS;
+    for (const each of this.#receivers.size > 0 ? records : [])
+      if (each.changedAtMs >= sinceMs) events.add(moveKey(each));
   }
 
   get #peerWaitMs(): number {
@@ -153,6 +168,7 @@ export class Announcer implements Reloadable<Loaded> {
     const unsent = narrow(audiences, (key, each) => !this.#isOwnerAnnounced(key, each));
     return unsent.map((audience) => ({
       audience,
+      alerts: audience.alerts,
       event: { kind: 'acknowledged' },
       causes: idsOf(audience),
       // Logged first, so that the end is announced even if it, or a crash, occurs during the request.
@@ -178,8 +194,12 @@ export class Announcer implements Reloadable<Loaded> {
     const nowMs = this.clock.now();
     const audiences = yield* findAudiences(generation, {
       receivers: this.#receivers,
-      acknowledgementsOf: (alert) =>
-        generation.acknowledgements.endedOf(alert, nowMs).filter(({ id }) => events.has(id)),
+      acknowledgementsOf: (alert) => {
+        // The announcement of a reassignment stands for the ends that it causes.
+        const replaced = this.reassignments.currentOf(alert)?.acknowledgements;
+        const ended = generation.acknowledgements.endedOf(alert, nowMs);
+        return ended.filter(({ id }) => events.has(id) && replaced?.includes(id) !== true);
+      },
       nowMs,
     });
     const unsent = narrow(
@@ -189,10 +209,39 @@ export class Announcer implements Reloadable<Loaded> {
     );
     return unsent.map((audience) => ({
       audience,
+      alerts: audience.alerts,
       event: { kind: 'ended' },
       causes: idsOf(audience),
       onDone: () => this.#record('ended', audience),
     }));
+  }
+
+  *#moveMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+    const audiences = yield* findMoveAudiences(generation, {
+      receivers: this.#receivers,
+      reassignments: this.reassignments,
+      isPending: (key) => events.has(key),
+      nowMs: this.clock.now(),
+    });
+    return audiences.flatMap((audience): Message[] => {
+      // The alerts of one reassignment can return at different times.
+      const unsent = Array.from(audience.alerts, ([move, alerts]) => ({
+        move: {
+          ...move,
+          alerts: Array.from(alerts, (alert) => ({ alert, status: 'firing' }) as const),
+        },
+        entry: [`moved ${alerts.size}`, audience.key, move.key] as const,
+      })).filter(({ entry }) => !this.log.has(...entry));
+      if (unsent.length === 0) return [];
+      const moves = unsent.map(({ move }) => move);
+      const onDone = (): void => {
+        for (const { entry } of unsent) this.log.add(...entry);
+      };
+      const causes = moves.map(({ key }) => key);
+      return [
+        { audience, alerts: new Map(), event: { kind: 'reassigned', moves }, causes, onDone },
+      ];
+    });
   }
 
   *#handoverMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
@@ -211,7 +260,15 @@ export class Announcer implements Reloadable<Loaded> {
       const schedule = roster.receivers.get(receiver)?.config.schedule ?? receiver;
       const event = { kind: 'handover', schedule } as const;
       const onDone = (): void => this.#record(topic, audience);
-      return [{ audience: this.#withTakeoverLink(audience), event, causes: [stepId], onDone }];
+      return [
+        {
+          audience: this.#withTakeoverLink(audience),
+          alerts: audience.alerts,
+          event,
+          causes: [stepId],
+          onDone,
+        },
+      ];
     });
   }
 

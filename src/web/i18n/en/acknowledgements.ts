@@ -11,6 +11,9 @@ export const acknowledgements = {
   'acknowledge.includeMuted_one': 'Include 1 muted alert',
   'acknowledge.includeMutedText':
     'Otherwise, muted alerts notify if they still fire when the mute ends.',
+  'acknowledge.includeReassigned': 'Include {n} alerts that are with {holder}',
+  'acknowledge.includeReassigned_one': 'Include 1 alert that is with {holder}',
+  'acknowledge.includeReassignedText': 'Stops the escalation of {holder} for these alerts.',
   'acknowledge.includeNew': 'Include new alerts with the same name and severity',
   'acknowledge.includeNewText':
     'They notify the first step but do not escalate. The acknowledgement also ends when the whole group resolves.',
@@ -41,6 +44,7 @@ export const acknowledgements = {
   'rejected.noIncident':
     'Not saved: these alerts no longer escalate, so new ones cannot be included.',
   'rejected.firedAgain': 'Not saved: the alert has fired again. Reload the page and review it.',
+  'rejected.reassigned': 'Not saved: the alerts are now with {name}. Review and try again.',
   'rejected.notFiring': 'Not saved: the alert is no longer firing.',
 
   'handover.open': 'Take over or extend',

@@ -32,9 +32,11 @@ export const incidentActions = {
   'reassign.nobody': 'Nobody else can be paged for {to} now. Choose another team or person.',
   'reassign.outdated':
     'Not reassigned: the alerts or the recipients have changed. Review and try again.',
-  'reassign.done': 'Reassigned to {who}',
-  'reassign.by': 'Reassigned to {to} by {who}',
-  'reassign.returned': 'Returned from {to}',
+  'reassign.givenBack': 'Returned to {to} by {who}',
+  'reassign.reassigned': 'Reassigned to {to} by {who}',
+  'reassign.outside': '{n} alerts outside this filter were reassigned to {team}.',
+  'reassign.outside_one': '1 alert outside this filter was reassigned to {team}.',
+  'reassign.returned': 'Returned to {to}: no answer from {from}',
 
   'pageTeam.button': 'Page team',
   'pageTeam.title': 'Page {team}',

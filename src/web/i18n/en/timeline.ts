@@ -84,7 +84,6 @@ export const timeline = {
   'expiry.text': 'Last received {at}. No recovery was received; the sender may be down.',
 
   'timeline.fired.by': 'Paged by {who}',
-  'timeline.reassigned': 'Reassigned to {receiver} by {who}',
   'timeline.escalated.by': 'Escalated to {receiver} by {who}',
   'timeline.title': 'Timeline',
   'timeline.previous': 'Previous firing',

@@ -9,6 +9,9 @@ export const acknowledgements = {
   'acknowledge.includeMuted': '包含 {n} 条已屏蔽的告警',
   'acknowledge.includeMuted_one': '包含 1 条已屏蔽的告警',
   'acknowledge.includeMutedText': '否则，屏蔽结束时仍在触发的告警会照常通知。',
+  'acknowledge.includeReassigned': '包含由 {holder} 负责的 {n} 条告警',
+  'acknowledge.includeReassigned_one': '包含由 {holder} 负责的 1 条告警',
+  'acknowledge.includeReassignedText': '{holder} 对这些告警的升级将停止。',
   'acknowledge.includeNew': '包含名称和严重程度相同的新告警',
   'acknowledge.includeNewText':
     '这些告警只通知第一个步骤，不再升级。整个分组恢复后，此确认也会结束。',
@@ -38,6 +41,7 @@ export const acknowledgements = {
   'rejected.acknowledgementEnded': '此确认已经结束。',
   'rejected.noIncident': '未保存：这些告警已不再升级，无法包含新告警。',
   'rejected.firedAgain': '未保存：告警已再次触发，请刷新页面后核对。',
+  'rejected.reassigned': '未保存：这些告警现由 {name} 负责，请核对后重试。',
   'rejected.notFiring': '未保存：告警已不再触发。',
 
   'handover.open': '接手或延长',

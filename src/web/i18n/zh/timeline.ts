@@ -82,7 +82,6 @@ export const timeline = {
   'expiry.text': '最后一次收到：{at}。未收到恢复消息，发送方可能已宕机。',
 
   'timeline.fired.by': '{who} 发起呼叫',
-  'timeline.reassigned': '{who} 转派给 {receiver}',
   'timeline.escalated.by': '{who} 手动升级至 {receiver}',
   'timeline.title': '时间线',
   'timeline.previous': '上一次触发',
