@@ -12,6 +12,7 @@ import { useShortcuts } from '../shell/shortcuts.ts';
 import { rowControl } from '../ui/list/virtual-list.tsx';
 import { MatcherInput } from '../ui/matcher-input.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { AlertList } from './alert-list.tsx';
 import { alertsHref, readAlertsView, type AlertsView } from './alerts-url.ts';
 import { Facets } from './facets.tsx';
@@ -75,6 +76,13 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
           </Toolbar>
         </div>
         <HeldAlerts of={first.data?.heldAlerts} />
+        {first.data?.reassignedOutside?.map(({ team, receiver, alerts: n }) => (
+          <WarningBox key={receiver} role="status">
+            <a className="text-link" href={alertsHref({ ...view, matchers: [], receiver })}>
+              {t('reassign.outside', { n, team })}
+            </a>
+          </WarningBox>
+        ))}
         <div className="alerts-body">
           {facets && <Facets selection={listing} onFilter={filter} />}
           <Listed listing={listing} view={view} first={first} onChange={change} onFilter={filter} />
