@@ -122,6 +122,7 @@ function formatPreview(preview: EscalationPreview): string {
         ),
     ...preview.requested.map((each) => `Already escalated to ${printable(recipientName(each))}.`),
     `Would ${to === undefined ? 'escalate' : 'reassign'} ${formatStep(preview)}.`,
+    ...(preview.takenFrom ?? []).map((name) => `Would stop the escalation of ${printable(name)}.`),
     ...preview.acknowledgements.map(({ by, otherAlerts }) => {
       const others =
         otherAlerts === 0 ? '' : `, which also covers ${pluralize(otherAlerts, 'other alert')}`;

@@ -210,8 +210,10 @@ function formatEvent(event: TimelineEvent): string {
 }
 
 function formatEscalation(event: TimelineEvent, recipient: string): string {
-  const { escalation, reassignedTo } = event;
-  if (reassignedTo !== undefined) return `reassigned to ${recipient}`;
+  const { escalation, reassignedTo, reassignment = 'reassigned', returnedFrom } = event;
+  const cause = returnedFrom === undefined ? '' : `: no answer from ${returnedFrom}`;
+  if (reassignedTo !== undefined)
+    return `${reassignment === 'reassigned' ? reassignment : 'returned'} to ${reassignedTo.name}${cause}`;
   if (escalation === undefined) return `escalated to ${recipient}`;
   return isFallback(event)
     ? `escalated to the fallback integrations of ${recipient}: ${formatCondition(escalation)}`
@@ -252,7 +254,8 @@ export function formatEscalationCause(cause: EscalationCause): string {
   return `from ${cause.from}: ${formatCondition(cause)}`;
 }
 
-function formatCondition({ unless, afterMs, requestedBy }: EscalationCause): string {
+function formatCondition({ unless, afterMs, requestedBy, reassignedTo }: EscalationCause): string {
+  if (reassignedTo !== undefined) return `reassigned to ${reassignedTo} by ${requestedBy ?? ''}`;
   if (requestedBy !== undefined) return `requested by ${requestedBy}`;
   return `not ${unless} for ${formatPromDuration(afterMs)}`;
 }
