@@ -7,17 +7,19 @@ import { stub } from '../../base/testing/stub.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import type { ExampleTeam } from './example-team.ts';
 
+type Team = Pick<ExampleTeam, 'cluster' | 'replica'>;
+
 const CALLER = stub<Caller>({ identity: undefined, address: undefined, author: (name) => name });
 
 /** Uses the page behind the link of a group or shift check. Like a load balancer, sends each request to another replica. */
 export class LinkBrowser {
   html = '';
-  readonly #team: ExampleTeam;
+  readonly #team: Team;
   readonly #user: string;
   #location: string;
   #requests = 0;
 
-  constructor(team: ExampleTeam, key: string, user = 'alice') {
+  constructor(team: Team, key: string, user = 'alice') {
     const url = team.replica(0).parts.app.get(AckLinks).urlOf(key, team.cluster.nowMs);
     this.#team = team;
     this.#user = user;
