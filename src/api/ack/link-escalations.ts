@@ -3,7 +3,7 @@ import type { Alert } from '../../alerts/alert.ts';
 import { CodedError } from '../../base/errors.ts';
 import { type EscalationPreview, MAX_ESCALATED_ALERTS } from '../../contract/incident-actions.ts';
 import { targetId } from '../../on-call/escalation/targets.ts';
-import type { Caller } from '../access/caller.ts';
+import type { AuditedCaller } from '../audit/audit.ts';
 import { EscalationsService } from '../ext/incident-actions/escalations.service.ts';
 import type { Outcome, SubmittedForm } from './form.ts';
 import type { LinkedAlerts } from './linked-alerts.ts';
@@ -14,23 +14,24 @@ import type { ReassignmentChoice } from './escalation-forms.ts';
 export class LinkEscalations {
   constructor(private readonly service: EscalationsService) {}
 
-  preview(linked: readonly Alert[], by: string): Promise<EscalationPreview> {
-    return this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by);
+  preview(
+    { alerts, responder }: LinkedAlerts,
+    by: string,
+    to?: string,
+  ): Promise<EscalationPreview> {
+    return this.service.preview(alerts.slice(0, MAX_ESCALATED_ALERTS), by, to, responder);
   }
 
   /** `to` is the user's choice: undefined before one, and empty for the list of all targets. */
   async reassignment(
-    linked: readonly Alert[],
+    linked: LinkedAlerts,
     by: string,
     to: string | undefined,
   ): Promise<ReassignmentChoice> {
     const { targets } = this.service;
     if (!targets.some((each) => targetId(each) === to))
       return { targets, listsAll: to !== undefined };
-    return {
-      targets,
-      preview: await this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by, to),
-    };
+    return { targets, preview: await this.preview(linked, by, to) };
   }
 
   wasApplied(linked: readonly Alert[], preview: string | undefined): boolean {
@@ -44,7 +45,7 @@ export class LinkEscalations {
     preview: string,
     linked: LinkedAlerts,
     form: SubmittedForm,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<Outcome> {
     if (form.error !== undefined) return { error: form.error };
     const alerts = linked.alerts
@@ -57,7 +58,11 @@ export class LinkEscalations {
     };
     try {
       const { by, to, comment: note } = form;
-      await this.service.escalate(alerts, { preview, by, to, note, authorize }, caller);
+      await this.service.escalate(
+        alerts,
+        { preview, by, to, note, responder: linked.responder, authorize },
+        caller,
+      );
       return { id: preview };
     } catch (error) {
       if (error instanceof CodedError && ['conflict', 'not_found'].includes(error.code))

@@ -39,7 +39,7 @@ export function NotificationStatus({ group }: { readonly group: AlertGroup }): R
           startsAt={counts.total === 1 ? group.alerts[0]?.startsAt : undefined}
         />
       )}
-      <ReassignedLine of={group.reassigned} />
+      <ReassignedLine of={group} />
       {silence !== undefined && <Silenced by={silence} />}
       <Inhibited group={group} />
       {problems.map((one) => (

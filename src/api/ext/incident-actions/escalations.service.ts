@@ -16,19 +16,19 @@ import {
   type AlertStep,
   EscalationRequests,
 } from '../../../on-call/escalation/escalation-requests.ts';
+import type { Responder } from '../../../on-call/escalation/holders.ts';
 import { Reassignments } from '../../../on-call/escalation/reassignments.ts';
 import { targetId } from '../../../on-call/escalation/targets.ts';
-import type { Caller } from '../../access/caller.ts';
-import { acknowledgementState, Audit } from '../../audit/audit.ts';
-import { EscalationPlanner } from './escalation-planner.ts';
+import { Acknowledger } from '../../../on-call/responding/acknowledger.ts';
+import { Audit, type AuditedCaller } from '../../audit/audit.ts';
+import { EscalationPlanner, type PlanRequest } from './escalation-planner.ts';
 import { recipientsOf } from './previews.ts';
 
-export interface Confirmation {
+export interface Confirmation extends PlanRequest {
   /** The ID of the preview that the user saw. */
   readonly preview: string;
   readonly by: string;
-  /** The target of a reassignment, and its note. */
-  readonly to?: string | undefined;
+  /** For the target of a reassignment. */
   readonly note?: string | undefined;
   /** Also accepts a preview that was requested without a name, and so may notify `by`. */
   readonly allowsAnonymousPreview?: boolean;
@@ -43,6 +43,7 @@ export class EscalationsService {
     private readonly requests: EscalationRequests,
     private readonly reassignments: Reassignments,
     private readonly acknowledgements: Acknowledgements,
+    private readonly acknowledger: Acknowledger,
     private readonly planner: EscalationPlanner,
     private readonly groups: ActiveGroups,
     private readonly audit: Audit,
@@ -55,27 +56,33 @@ export class EscalationsService {
   }
 
   /** @throws CodedError `not_found` for an unknown target */
-  async preview(alerts: readonly Alert[], by?: string, to?: string): Promise<EscalationPreview> {
-    return (await this.slices.run(this.planner.plan(alerts, by, to))).preview;
+  async preview(
+    alerts: readonly Alert[],
+    by?: string,
+    to?: string,
+    responder?: Responder,
+  ): Promise<EscalationPreview> {
+    return (await this.slices.run(this.planner.plan(alerts, { by, to, responder }))).preview;
   }
 
   /** A retry has no effect. @throws CodedError `conflict`, `not_found` */
   async escalate(
     alerts: readonly Alert[],
-    { preview, by, to, note = '', allowsAnonymousPreview = false, authorize }: Confirmation,
-    caller: Caller,
+    { preview, note = '', allowsAnonymousPreview = false, authorize, ...request }: Confirmation,
+    caller: AuditedCaller,
   ): Promise<void> {
+    const { by, to } = request;
     const seen = parsePreviewId(alerts, preview);
     // Without a pause, so that nothing changes between the check and the request.
-    let plan = finish(this.planner.plan(seen.alerts, by, to));
+    let plan = finish(this.planner.plan(seen.alerts, request));
     if (!plan.digests.includes(seen.digest) && allowsAnonymousPreview)
-      plan = finish(this.planner.plan(seen.alerts, undefined, to));
+      plan = finish(this.planner.plan(seen.alerts, { to }));
     authorize(plan.affected);
     if (plan.preview.alerts.length === 0 || !plan.digests.includes(seen.digest)) {
       if (this.wasApplied(alerts, preview)) return;
       throw new CodedError(
         'conflict',
-        conflictOf(finish(this.planner.plan(alerts, by, to)).preview),
+        conflictOf(finish(this.planner.plan(alerts, request)).preview),
       );
     }
     const { reassignment } = plan;
@@ -86,7 +93,9 @@ export class EscalationsService {
     if (plan.steps.length > 0) await this.requests.save(plan.steps, details);
     await Promise.all([
       reassigned,
-      ...plan.preview.acknowledgements.map(({ id }) => this.#withdraw(id, by, caller)),
+      ...plan.preview.acknowledgements.map(({ id }) =>
+        this.acknowledger.withdraw(id, { by }, caller),
+      ),
       this.#record(plan.steps, by, caller),
     ]);
   }
@@ -111,33 +120,24 @@ export class EscalationsService {
   async #reassign(
     { alerts, routes, to }: ReassignmentPlan,
     { digest, by, note }: Record<'digest' | 'by' | 'note', string>,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<void> {
     const recipients = recipientsOf(routes, this.groups.current, this.clock.now());
     const after = { by, recipients, to, ...(note !== '' && { comment: note }) };
     await Promise.all([
       this.requests.reassign(alerts, { digest, by, note, target: targetId(to) }),
       this.#audit(
-        alerts.map(({ alert }) => [alert.labels, after]),
+        alerts.map(({ alert, isHome }) => [
+          alert.labels,
+          isHome ? { ...after, isGivenBack: true } : after,
+        ]),
         by,
         caller,
       ),
     ]);
   }
 
-  async #withdraw(id: string, by: string, caller: Caller): Promise<void> {
-    const ended = await this.acknowledgements.withdraw(id, this.clock.now());
-    if (ended === undefined) return;
-    const before = acknowledgementState(ended);
-    await this.audit.record(caller, {
-      action: 'acknowledgement withdrawn',
-      target: id,
-      claimedUser: by,
-      before,
-    });
-  }
-
-  #record(steps: readonly AlertStep[], by: string, caller: Caller): Promise<void> {
+  #record(steps: readonly AlertStep[], by: string, caller: AuditedCaller): Promise<void> {
     const [groups, nowMs] = [this.groups.current, this.clock.now()];
     const entries = Map.groupBy(steps, ({ alert }) => alert.labels)
       .entries()
@@ -152,7 +152,7 @@ export class EscalationsService {
   async #audit(
     entries: Iterable<readonly [LabelSet, AuditedState]>,
     by: string,
-    caller: Caller,
+    caller: AuditedCaller,
   ): Promise<void> {
     const writes = await this.slices.run(
       mapInSteps(entries, ([labels, after]) =>
