@@ -38,7 +38,9 @@ const layers = [
   ['telemetry/tracing'],
   // Features declare their part of the extensions file with it.
   ['config/extension-section.ts'],
-  ['labels', 'http-client', 'telemetry'],
+  ['labels', 'telemetry'],
+  // Ports of Go's libraries, which know nothing of the product.
+  ['go'],
   ['base'],
   // Shared by the server, the CLI and the web UI, so it depends on nothing.
   ['contract'],
@@ -71,6 +73,7 @@ const layerRules = layers.flatMap((layer, depth) =>
 /** Algorithms, values, schemas and commands; see docs/internals/decisions/0001-pure-core.md. */
 const PLAIN_TYPESCRIPT = [
   '^src/(cli|tools|templates|routing/tree|receivers/kinds|muting/time-intervals|contract)/',
+  '^src/go/(?!http-client/(http-clients|http-client\\.module)\\.ts$)',
   '^src/base/(?!(provide|uuid-generator)\\.ts$)',
   '^src/labels/(?!(labels\\.module|interner)\\.ts$)',
   '^src/cluster/(?!(cluster\\.module|records/records(\\.metrics|\\.module)?)\\.ts$)',

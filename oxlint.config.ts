@@ -5,7 +5,7 @@ import { hasDecorators } from './scripts/swc.ts';
 
 const clock = 'take a Clock (src/base/clock.ts) instead, so that tests run on virtual time';
 const bannedGlobals = [
-  { name: 'fetch', message: 'use the HttpSender port (src/http-client).' },
+  { name: 'fetch', message: 'use the HttpSender port (src/go/http-client).' },
   { name: 'setTimeout', message: clock },
   { name: 'setInterval', message: clock },
   { name: 'setImmediate', message: clock },
@@ -137,6 +137,7 @@ export default defineConfig({
     {
       files: [
         'src/base/node/**',
+        'src/go/{dns/node-resolver.ts,tls/**}',
         // Hands its intervals to @nestjs/schedule, which knows Node's own timers only.
         'src/app/nest-scheduler.ts',
         'src/**/testing/**',

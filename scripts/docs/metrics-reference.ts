@@ -6,7 +6,7 @@ import { flagsOf } from '../../src/app/virtual/virtual-app.ts';
 import { ManualClock } from '../../src/base/testing/manual-clock.ts';
 import { WatchedClock } from '../../src/base/time/watched-clock.ts';
 import { ClusterMetrics, type ObservedCluster } from '../../src/cluster/cluster.metrics.ts';
-import { tlsTransportMetrics } from '../../src/cluster/gossip/transport/tls/tls-transport.metrics.ts';
+import { tlsTransportMetrics } from '../../src/go/memberlist/transport/tls/tls-transport.metrics.ts';
 import { NotifierAdapter } from '../../src/receivers/notifier-adapter.ts';
 import {
   countedDatabase,

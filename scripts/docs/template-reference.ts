@@ -1,11 +1,11 @@
 import { ManualClock } from '../../src/base/testing/manual-clock.ts';
-import { UTC } from '../../src/base/zones/location.ts';
-import { Zones } from '../../src/base/zones/zones.ts';
+import { UTC } from '../../src/go/zones/location.ts';
+import { Zones } from '../../src/go/zones/zones.ts';
 import { DEFAULT_TEMPLATES } from '../../src/receivers/kinds.ts';
-import { BUILTIN_DOCS } from '../../src/templates/engine/builtins/table.docs.ts';
-import { builtinFuncs } from '../../src/templates/engine/builtins/table.ts';
-import type { GoType } from '../../src/templates/engine/types.ts';
-import type { GoFunc } from '../../src/templates/engine/values.ts';
+import { BUILTIN_DOCS } from '../../src/go/text-template/builtins/table.docs.ts';
+import { builtinFuncs } from '../../src/go/text-template/builtins/table.ts';
+import type { GoType } from '../../src/go/text-template/types.ts';
+import type { GoFunc } from '../../src/go/text-template/values.ts';
 import { FUNCTION_DOCS } from '../../src/templates/functions/functions.docs.ts';
 import { alertmanagerFunctions } from '../../src/templates/functions/functions.ts';
 import { DATA_DOCS } from '../../src/templates/values/notification-data.docs.ts';

@@ -9,7 +9,7 @@ import { testFlags } from '../base/testing/test-flags.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import type { Config } from '../config/config.ts';
 import { loadConfig } from '../config/load.ts';
-import type { HttpClients } from '../http-client/http-clients.ts';
+import type { HttpClients } from '../go/http-client/http-clients.ts';
 import type { ChangeQueue } from '../state/change-queue.ts';
 import { AccessControl } from './access-control.ts';
 import { type BasicUsers, NO_BASIC_USERS } from './basic-users.ts';

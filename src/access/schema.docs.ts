@@ -1,5 +1,5 @@
 import { required, type KeysDocs, type SectionDocs } from '../base/schema/key-docs.ts';
-import { httpConfigDocs } from '../http-client/config/schema.docs.ts';
+import { httpConfigDocs } from '../go/http-client/config/schema.docs.ts';
 import {
   DEFAULT_GROUPS_SEPARATOR,
   DEFAULT_NAME_CLAIMS,

@@ -13,8 +13,8 @@ import {
 } from '../base/schema/schema.ts';
 import type { Report, Schema } from '../base/schema/schema.ts';
 import type { ExtensionSection } from '../config/extension-section.ts';
-import { httpConfig, joinHttpPaths } from '../http-client/config/http-config-schema.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/config/schema.ts';
+import { httpConfig, joinHttpPaths } from '../go/http-client/config/http-config-schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../go/http-client/config/schema.ts';
 import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import type { Matcher } from '../labels/matchers/matcher.ts';
 import { matcherList } from '../labels/schema.ts';

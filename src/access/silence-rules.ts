@@ -5,7 +5,7 @@ import type { Schema } from '../base/schema/schema.ts';
 import type { ExtensionSection } from '../config/extension-section.ts';
 import { pinnedValues } from '../labels/matchers/implication.ts';
 import type { Matcher } from '../labels/matchers/matcher.ts';
-import { compileRe2, type TextTest } from '../labels/regexp/regexp.ts';
+import { compileRe2, type TextTest } from '../go/regexp/regexp.ts';
 
 /** How far past its planned end a maintenance window stays exempt from the rules for comments and matchers. */
 const MAX_OVERRUN_MS = 24 * 3_600_000;

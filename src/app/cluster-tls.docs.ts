@@ -1,6 +1,6 @@
 import { serverTlsDocs } from '../api/web-auth/web-config.docs.ts';
 import { required, type SectionDocs } from '../base/schema/key-docs.ts';
-import { tlsConfigDocs } from '../http-client/config/schema.docs.ts';
+import { tlsConfigDocs } from '../go/http-client/config/schema.docs.ts';
 
 export const clusterTlsDocs: SectionDocs = {
   keys: {

@@ -9,14 +9,14 @@ import { tlsMaterial, type TlsMaterial } from '../api/web-auth/tls-material.ts';
 import { CodedError } from '../base/errors.ts';
 import { object, readTree } from '../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema } from '../base/schema/schema.ts';
-import { SecureContexts } from '../base/node/tls/secure-contexts.ts';
-import type { ClusterTls } from '../cluster/gossip/transport/tls/cluster-tls.ts';
+import { SecureContexts } from '../go/tls/secure-contexts.ts';
+import type { ClusterTls } from '../go/memberlist/transport/tls/cluster-tls.ts';
 import { ProblemLocator } from '../config/problem-locator.ts';
 import { ConfigError, type ConfigWarning } from '../config/problem.ts';
-import { readYaml } from '../base/yaml/document.ts';
-import type { TlsConfig } from '../http-client/config/schema.ts';
-import { readTlsNow, tlsOptions } from '../http-client/transport/tls-material.ts';
-import { joinTlsPaths, tlsConfig } from '../http-client/config/tls-schema.ts';
+import { readYaml } from '../go/yaml/document.ts';
+import type { TlsConfig } from '../go/http-client/config/schema.ts';
+import { readTlsNow, tlsOptions } from '../go/http-client/transport/tls-material.ts';
+import { joinTlsPaths, tlsConfig } from '../go/http-client/config/tls-schema.ts';
 
 /** The file of `--cluster.tls-config`, with a synchronous reader for the files that it names. */
 export interface ClusterTlsSource {

@@ -2,10 +2,10 @@ import { Readable } from 'node:stream';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
 import { readTextFile } from '../base/node/text-file.ts';
-import { createHttpSender } from '../http-client/create-http-sender.ts';
-import { nodeSenderDeps } from '../http-client/node-sender-deps.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/config/schema.ts';
-import type { HttpRequest, HttpResponse, HttpSender } from '../http-client/http-sender.ts';
+import { createHttpSender } from '../go/http-client/create-http-sender.ts';
+import { nodeSenderDeps } from '../go/http-client/node-sender-deps.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../go/http-client/config/schema.ts';
+import type { HttpRequest, HttpResponse, HttpSender } from '../go/http-client/http-sender.ts';
 import type { CliIo } from './io.ts';
 
 /** A list of alerts or silences can be far longer than a response to a notification. */

@@ -1,10 +1,10 @@
 // The responses of the schedules API, computed from the configuration files. Only a server knows the overrides.
 import { conflictsField, scheduleState, shiftViews } from '../api/ext/schedules/schedule-views.ts';
 import { DAY_MS } from '../base/duration.ts';
-import { machineZone } from '../base/node/machine-zone.ts';
+import { machineZone } from '../go/zones/machine-zone.ts';
 import { readTextFile } from '../base/node/text-file.ts';
 import { finish } from '../base/time-slices.ts';
-import { Zones } from '../base/zones/zones.ts';
+import { Zones } from '../go/zones/zones.ts';
 import { readExtensions } from '../config/extension-files/read.ts';
 import type { ConfigFiles } from '../config/config-source.ts';
 import { redactConfigError } from '../config/problem.ts';

@@ -1,7 +1,7 @@
 import { parsePromDuration } from '../base/duration.ts';
 import { parseTimestamp } from '../base/time/timestamp.ts';
-import { timestampOf } from '../base/zones/local-time.ts';
-import type { Location } from '../base/zones/location.ts';
+import { timestampOf } from '../go/zones/local-time.ts';
+import type { Location } from '../go/zones/location.ts';
 import { UsageError } from './command.ts';
 
 const CLOCK_TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d))?$/;

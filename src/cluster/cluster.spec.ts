@@ -7,7 +7,7 @@ import { Cluster, type ClusterOptions } from './cluster.ts';
 import { ClusterMetrics } from './cluster.metrics.ts';
 import type { ClusterMember } from './membership.ts';
 import { encodePart } from './part.ts';
-import type { HostPort } from './gossip/peer-addresses.ts';
+import type { HostPort } from '../go/memberlist/peer-addresses.ts';
 import { RecordState } from './record-state.ts';
 import { FakeMembership, member, foreignPeer } from './testing/fake-membership.ts';
 

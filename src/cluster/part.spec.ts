@@ -4,7 +4,7 @@ import { decodeMeshEntry, encodeMeshEntry } from '../state/records/wire/mesh-ent
 import { decodeMeshSilence, encodeMeshSilence } from '../state/records/wire/mesh-silence.ts';
 import { readStream, writeStream } from '../state/records/wire/stream.ts';
 import { decodeFullState, decodePart, encodeFullState, encodePart, type Part } from './part.ts';
-import { hex, type ProtobufVector, vectors } from './gossip/wire/testing/vectors.ts';
+import { hex, type ProtobufVector, vectors } from '../go/memberlist/wire/testing/vectors.ts';
 
 const { protobuf } = vectors();
 const named = (pattern: RegExp): [string, ProtobufVector][] =>

@@ -1,6 +1,6 @@
 import { readTextFileSync } from '../base/node/text-file.ts';
 import { Source } from '../alerts/sources/source.ts';
-import { toValue } from '../templates/engine/values.ts';
+import { toValue } from '../go/text-template/values.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
 import type { Config } from './config.ts';
 

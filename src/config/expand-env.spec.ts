@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { messageOf } from '../base/errors.ts';
 import { plainValue } from '../base/schema/scalar.ts';
-import { readYaml } from '../base/yaml/document.ts';
+import { readYaml } from '../go/yaml/document.ts';
 import { type Env, EnvExpander } from './expand-env.ts';
 import { loadConfig } from './load.ts';
 

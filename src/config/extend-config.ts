@@ -3,7 +3,7 @@ import { ReadAhead } from '../base/schema/read-ahead.ts';
 import { object, readTree, reportUnder } from '../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema, Shape } from '../base/schema/schema.ts';
 import type { Steps } from '../base/time-slices.ts';
-import { nodeAt } from '../base/yaml/source.ts';
+import { nodeAt } from '../go/yaml/source.ts';
 import { createMatcherParser } from '../labels/matchers/matcher-parser.ts';
 import type { MatcherMode, MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { checkLinkKey } from '../receivers/calls/check-link-key.ts';

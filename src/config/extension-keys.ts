@@ -1,5 +1,5 @@
 import { type Issue, readTree } from '../base/schema/schema.ts';
-import type { YamlDocument } from '../base/yaml/source.ts';
+import type { YamlDocument } from '../go/yaml/source.ts';
 import { createMatcherParser, type MatcherMode } from '../labels/matchers/matcher-parser.ts';
 import { extensionsSchema } from './extend-config.ts';
 

@@ -7,9 +7,9 @@ import {
   receiverDefaultsShape,
 } from '../receivers/defaults-schema.ts';
 import type { ReceiverDefaults } from '../receivers/defaults-schema.ts';
-import { httpConfig } from '../http-client/config/http-config-schema.ts';
-import { DEFAULT_HTTP_CONFIG } from '../http-client/config/schema.ts';
-import type { HttpConfig } from '../http-client/config/schema.ts';
+import { httpConfig } from '../go/http-client/config/http-config-schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../go/http-client/config/schema.ts';
+import type { HttpConfig } from '../go/http-client/config/schema.ts';
 
 /** The `global` section. */
 export interface GlobalConfig {

@@ -1,11 +1,11 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { readTree } from '../base/schema/schema.ts';
-import { httpConfig, joinHttpPaths } from '../http-client/config/http-config-schema.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/config/schema.ts';
+import { httpConfig, joinHttpPaths } from '../go/http-client/config/http-config-schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../go/http-client/config/schema.ts';
 import type { FileText } from './extension-files/texts.ts';
 import { ProblemLocator } from './problem-locator.ts';
 import { ConfigError, formatWarning } from './problem.ts';
-import { readYaml } from '../base/yaml/document.ts';
+import { readYaml } from '../go/yaml/document.ts';
 
 /**
  * Parses a file whose root is an `http_config`, as for amtool's `--http.config.file`. Relative paths are resolved

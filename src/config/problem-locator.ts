@@ -8,8 +8,8 @@ import { redactProblem, redactSyntaxProblem } from './redact-problem.ts';
 import { scalarsOf } from './scalars.ts';
 import { valueHint } from './value-hints.ts';
 import { overindentedKey } from './yaml-hints.ts';
-import { Lines, nodeAt } from '../base/yaml/source.ts';
-import type { Position, YamlDocument, YamlProblem } from '../base/yaml/source.ts';
+import { Lines, nodeAt } from '../go/yaml/source.ts';
+import type { Position, YamlDocument, YamlProblem } from '../go/yaml/source.ts';
 
 /** A warning with a path, but no line and column yet. */
 export interface UnlocatedWarning {

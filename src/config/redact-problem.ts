@@ -3,7 +3,7 @@
 import { isNull, isTreeMap, Scalar, type Tree } from '../base/schema/scalar.ts';
 import type { Issue } from '../base/schema/schema.ts';
 import { SECRET_TOKEN } from '../base/secret.ts';
-import { nodeAt, type YamlProblem } from '../base/yaml/source.ts';
+import { nodeAt, type YamlProblem } from '../go/yaml/source.ts';
 import type { Path } from './problem.ts';
 import { isWord, replaceQuoted, replaceWhole, spellingsOf } from './quoted-input.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { UTC } from '../base/zones/location.ts';
-import { Zones } from '../base/zones/zones.ts';
+import { UTC } from '../go/zones/location.ts';
+import { Zones } from '../go/zones/zones.ts';
 import { Roster } from '../on-call/schedules/roster.ts';
 import { type LoadedConfig, loadConfig } from './load.ts';
 import { scheduleGapWarnings } from './warnings/schedule-gaps.ts';

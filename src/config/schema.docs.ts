@@ -1,6 +1,6 @@
 import type { SectionDocs } from '../base/schema/key-docs.ts';
 import { eventRecorderDocs } from '../history/event-recorder/schema.docs.ts';
-import { httpConfigDocs } from '../http-client/config/schema.docs.ts';
+import { httpConfigDocs } from '../go/http-client/config/schema.docs.ts';
 import { inhibitRuleDocs } from '../muting/inhibition/schema.docs.ts';
 import { namedTimeIntervalDocs } from '../muting/time-intervals/schema.docs.ts';
 import { receiverDefaultsKeys } from '../receivers/defaults-schema.docs.ts';

@@ -1,4 +1,4 @@
-import type { Lines, Position } from '../base/yaml/source.ts';
+import type { Lines, Position } from '../go/yaml/source.ts';
 
 /** A key, with the indentation and the list dashes before it. */
 const KEY = /^( *(?:- +)*)[\w-]+:(?: |$)/;

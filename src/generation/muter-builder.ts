@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Zones } from '../base/zones/zones.ts';
+import type { Zones } from '../go/zones/zones.ts';
 import { Inhibition } from '../muting/inhibition/inhibition.ts';
 import type { GivenInhibitRule } from '../muting/inhibition/schema.ts';
 import { Silences } from '../muting/silences/silences.ts';

@@ -1,5 +1,5 @@
 import { parseTexts } from '../labels/pairs-json.ts';
-import { textPattern } from '../labels/regexp/text-pattern.ts';
+import { textPattern } from '../go/regexp/text-pattern.ts';
 import type { FlushQuery, RecordedFiring } from './history-store.ts';
 import { labelFilter } from './label-filter.ts';
 

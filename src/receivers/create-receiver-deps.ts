@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
 import type { TimeSlices } from '../base/time-slices.ts';
-import { readYaml } from '../base/yaml/document.ts';
-import { tokensOf } from '../http-client/create-http-sender.ts';
-import type { HttpClients } from '../http-client/http-clients.ts';
+import { readYaml } from '../go/yaml/document.ts';
+import { tokensOf } from '../go/http-client/create-http-sender.ts';
+import type { HttpClients } from '../go/http-client/http-clients.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { Deliveries } from './kinds/email/deliveries.ts';
 import { Logins } from './kinds/email/logins.ts';

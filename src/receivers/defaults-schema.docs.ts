@@ -1,5 +1,5 @@
 import { withFile, type KeysDocs } from '../base/schema/key-docs.ts';
-import { tlsConfigDocs } from '../http-client/config/schema.docs.ts';
+import { tlsConfigDocs } from '../go/http-client/config/schema.docs.ts';
 
 export const receiverDefaultsKeys: KeysDocs = {
   smtp_smarthost: 'SMTP server for email.',

@@ -1,8 +1,8 @@
 import { hostPort, secretUrl, url } from '../base/schema/formats.ts';
 import { bool, nonEmptyText, optional, secret, secretText, text } from '../base/schema/schema.ts';
 import type { Fields, Report } from '../base/schema/schema.ts';
-import { atMostOne, countGiven } from '../http-client/config/rules.ts';
-import { tlsConfig } from '../http-client/config/tls-schema.ts';
+import { atMostOne, countGiven } from '../go/http-client/config/rules.ts';
+import { tlsConfig } from '../go/http-client/config/tls-schema.ts';
 
 /** The `global` keys that integrations inherit, in Alertmanager's print order. */
 // oxlint-disable-next-line typescript/explicit-module-boundary-types -- the shape is its own best type

@@ -6,9 +6,9 @@ import type { CallDeps } from './calls/call.ts';
 import type { Deliveries } from './kinds/email/deliveries.ts';
 import type { SmtpConfig, SmtpSender } from './kinds/email/smtp-sender.ts';
 import type { RequestRenderer } from './kinds/http/request-renderer.ts';
-import type { ReadText } from '../http-client/file-texts.ts';
-import type { HttpSender } from '../http-client/http-sender.ts';
-import type { HttpConfig } from '../http-client/config/schema.ts';
+import type { ReadText } from '../go/http-client/file-texts.ts';
+import type { HttpSender } from '../go/http-client/http-sender.ts';
+import type { HttpConfig } from '../go/http-client/config/schema.ts';
 import type { ReadYaml } from './payload/rendered-data.ts';
 import type { Templating } from './templating.ts';
 

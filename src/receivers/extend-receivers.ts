@@ -1,4 +1,4 @@
-import type { OAuth2 } from '../http-client/config/schema.ts';
+import type { OAuth2 } from '../go/http-client/config/schema.ts';
 import type { ReceiverKind } from './kinds.ts';
 import { withTokens } from './kinds/email/with-tokens.ts';
 import type { ReceiverConfig } from './schema.ts';

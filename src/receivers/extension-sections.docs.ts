@@ -1,5 +1,5 @@
 import type { KeysDocs } from '../base/schema/key-docs.ts';
-import { oauth2Docs } from '../http-client/config/schema.docs.ts';
+import { oauth2Docs } from '../go/http-client/config/schema.docs.ts';
 import { extendedReceiverDocs } from './schema.docs.ts';
 
 export const extensionKeys: KeysDocs = {

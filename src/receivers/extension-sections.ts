@@ -1,9 +1,9 @@
 import { nearest } from '../base/nearest.ts';
 import { bool, list } from '../base/schema/schema.ts';
 import type { ExtensionSection, MainNames, SectionContext } from '../config/extension-section.ts';
-import { joinHttpPaths } from '../http-client/config/http-config-schema.ts';
-import { oauth2 } from '../http-client/config/oauth2-schema.ts';
-import { DEFAULT_HTTP_CONFIG, type OAuth2 } from '../http-client/config/schema.ts';
+import { joinHttpPaths } from '../go/http-client/config/http-config-schema.ts';
+import { oauth2 } from '../go/http-client/config/oauth2-schema.ts';
+import { DEFAULT_HTTP_CONFIG, type OAuth2 } from '../go/http-client/config/schema.ts';
 import { checkFollowUps } from './check-follow-ups.ts';
 import { receiverSchema, resolveReceiver } from './schema.ts';
 import type { GivenReceiver, Inheritance, ReceiverConfig } from './schema.ts';

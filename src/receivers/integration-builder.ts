@@ -3,7 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
-import { HttpClients } from '../http-client/http-clients.ts';
+import { HttpClients } from '../go/http-client/http-clients.ts';
 import {
   type Integration,
   type Notification,

@@ -1,6 +1,6 @@
 import type { KeyDocs, KeysDocs, SectionDocs } from '../base/schema/key-docs.ts';
-import { httpConfigDocs } from '../http-client/config/schema.docs.ts';
-import { DEFAULT_HTTP_CONFIG } from '../http-client/config/schema.ts';
+import { httpConfigDocs } from '../go/http-client/config/schema.docs.ts';
+import { DEFAULT_HTTP_CONFIG } from '../go/http-client/config/schema.ts';
 import type { ReceiverDefaults } from './defaults-schema.ts';
 import type { KindSchema } from './kind-schema.ts';
 

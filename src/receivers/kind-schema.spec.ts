@@ -3,7 +3,7 @@ import { Secret } from '../base/secret.ts';
 import { RECEIVER_DEFAULTS } from './defaults-schema.ts';
 import type { GivenSettings, Inherited, KindSchema } from './kind-schema.ts';
 import { RECEIVERS, type SendingKind } from './kinds.ts';
-import { DEFAULT_HTTP_CONFIG } from '../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../go/http-client/config/schema.ts';
 import { configOf } from './testing/configs.ts';
 
 const OTHER = new Secret('other');

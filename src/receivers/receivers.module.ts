@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { HttpClientModule } from '../http-client/http-client.module.ts';
+import { HttpClientModule } from '../go/http-client/http-client.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { RecordsModule } from '../cluster/records/records.module.ts';

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import { type ListNode, nodeText, type Statement } from './engine/nodes.ts';
-import type { TemplateSet } from './engine/template-set.ts';
+import { type ListNode, nodeText, type Statement } from '../go/text-template/nodes.ts';
+import type { TemplateSet } from '../go/text-template/template-set.ts';
 
 /**
  * Changes if the template, or one that it calls directly or not, changes other than in its name, comments or notation.

@@ -1,5 +1,5 @@
-import { locate } from './engine/nodes.ts';
-import type { ListNode, Statement, TemplateNode, Tree } from './engine/nodes.ts';
+import { locate } from '../go/text-template/nodes.ts';
+import type { ListNode, Statement, TemplateNode, Tree } from '../go/text-template/nodes.ts';
 
 /** A call to an undefined template. */
 export interface UndefinedReference {

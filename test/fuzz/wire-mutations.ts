@@ -1,8 +1,8 @@
 import { finish } from '../../src/base/time-slices.ts';
-import { compressed } from '../../src/cluster/gossip/wire/compression.ts';
-import { encodeMessage } from '../../src/cluster/gossip/wire/write-message.ts';
-import { decodePacket, encodePacket } from '../../src/cluster/gossip/wire/packet.ts';
-import { hex, vectors } from '../../src/cluster/gossip/wire/testing/vectors.ts';
+import { compressed } from '../../src/go/memberlist/wire/compression.ts';
+import { encodeMessage } from '../../src/go/memberlist/wire/write-message.ts';
+import { decodePacket, encodePacket } from '../../src/go/memberlist/wire/packet.ts';
+import { hex, vectors } from '../../src/go/memberlist/wire/testing/vectors.ts';
 
 /** Bytes that mean something to msgpack or to the framing. */
 const TELLING = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { SectionDocs } from '../../src/base/schema/key-docs.ts';
 import { SeededRandom } from '../../src/base/testing/seeded-random.ts';
-import { contentOf } from '../../src/http-client/http-sender.ts';
+import { contentOf } from '../../src/go/http-client/http-sender.ts';
 import { Pairs } from '../../src/labels/pairs.ts';
 import type { FlushedAlert, Notification } from '../../src/notify/notifier.ts';
 import { importFromKind } from '../../src/receivers/import-from-kind.ts';

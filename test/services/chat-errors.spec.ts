@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { contentOf } from '../../src/http-client/http-sender.ts';
+import { contentOf } from '../../src/go/http-client/http-sender.ts';
 import { ntfy } from '../../src/receivers/kinds/ntfy/testing/service.ts';
 import { json } from '../../src/receivers/testing/service.ts';
 import { alerts } from './alerts.ts';

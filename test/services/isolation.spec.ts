@@ -10,9 +10,9 @@ import {
   contentOf,
   type HttpRequest,
   type HttpResponse,
-} from '../../src/http-client/http-sender.ts';
-import { RequestPacer } from '../../src/http-client/transport/request-pacer.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../src/http-client/config/schema.ts';
+} from '../../src/go/http-client/http-sender.ts';
+import { RequestPacer } from '../../src/go/http-client/transport/request-pacer.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../src/go/http-client/config/schema.ts';
 import type { Notifier } from '../../src/notify/notifier.ts';
 import { EmailNotifier } from '../../src/receivers/kinds/email/notifier.ts';
 import { PooledSmtpSender } from '../../src/receivers/kinds/email/pooled-smtp-sender.ts';

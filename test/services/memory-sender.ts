@@ -1,10 +1,10 @@
-import type { HttpConfig } from '../../src/http-client/config/schema.ts';
+import type { HttpConfig } from '../../src/go/http-client/config/schema.ts';
 import {
   contentOf,
   type HttpRequest,
   type HttpResponse,
   type HttpSender,
-} from '../../src/http-client/http-sender.ts';
+} from '../../src/go/http-client/http-sender.ts';
 import type { Service, ServiceResponse } from '../../src/receivers/testing/service.ts';
 
 /** Intercepts a request. It can skip the service, change the response, or throw a network error. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { contentOf } from '../../src/http-client/http-sender.ts';
+import { contentOf } from '../../src/go/http-client/http-sender.ts';
 import { json, plain } from '../../src/receivers/testing/service.ts';
 import { alerts } from './alerts.ts';
 import { CASES, type ServiceCase } from './cases.ts';

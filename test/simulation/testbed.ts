@@ -1,7 +1,7 @@
 import {
   type LinkConditions,
   MemoryNetwork,
-} from '../../src/cluster/gossip/transport/testing/memory-network.ts';
+} from '../../src/go/memberlist/transport/testing/memory-network.ts';
 import type { LoadedConfig } from '../../src/config/config-source.ts';
 import type { HistoryStore } from '../../src/history/history-store.ts';
 import { memoryHistory } from '../../src/history/memory-history.ts';

@@ -7,7 +7,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { loadConfig } from '../../config/load.ts';
-import type { HttpClients } from '../../http-client/http-clients.ts';
+import type { HttpClients } from '../../go/http-client/http-clients.ts';
 import type { ChangeQueue } from '../../state/change-queue.ts';
 import { AccessControl } from '../access-control.ts';
 import { NO_BASIC_USERS } from '../basic-users.ts';

@@ -4,7 +4,7 @@ import { MINUTE_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { sameEndpoint } from '../../cluster/gossip/swim/validation.ts';
+import { sameEndpoint } from '../../go/memberlist/swim/validation.ts';
 import type { ConfiguredPeers } from '../../cluster/health/configured-peers.ts';
 import type { MemberDirectory } from '../../cluster/health/member-directory.ts';
 import type { Channel, ChannelOptions } from '../../cluster/link/channel.ts';

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { HttpClientModule } from '../../http-client/http-client.module.ts';
+import { HttpClientModule } from '../../go/http-client/http-client.module.ts';
 import { LabelsModule } from '../../labels/labels.module.ts';
 import { StateModule } from '../../state/state.module.ts';
 import { AlertsModule } from '../alerts.module.ts';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Commit, Reloadable } from '../../base/reloadable.ts';
-import { HttpClients } from '../../http-client/http-clients.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../http-client/config/schema.ts';
+import { HttpClients } from '../../go/http-client/http-clients.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../go/http-client/config/schema.ts';
 import type { Visit } from './confirm.ts';
 import type { Source } from './source.ts';
 import { SourcesMetrics } from './sources.metrics.ts';

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
 import { ConfigModule } from '../../config/config.module.ts';
-import { HttpClientModule } from '../../http-client/http-client.module.ts';
+import { HttpClientModule } from '../../go/http-client/http-client.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
 import { AnnouncementsModule } from '../../on-call/messages/announcements/announcements.module.ts';
 import { AckPageModule } from '../ack/ack.module.ts';

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Flags } from '../../base/flags/flags.ts';
-import { compileAnchored } from '../../labels/regexp/regexp.ts';
+import { compileAnchored } from '../../go/regexp/regexp.ts';
 import { V2_PREFIX } from './routes.ts';
 
 /** What a wildcard allows: the defaults of Alertmanager's CORS library, in addition to the CORS-safelisted headers. */

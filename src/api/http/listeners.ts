@@ -5,7 +5,7 @@ import type { Clock } from '../../base/clock.ts';
 import { HOUR_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { isUnspecified } from '../../cluster/gossip/transport/advertise.ts';
+import { isUnspecified } from '../../go/memberlist/transport/advertise.ts';
 import { acceptLenientRequests } from './lenient-requests.ts';
 import type { TlsSettings } from './secure-server.ts';
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
-import { parsedObject, textAt } from '../../http-client/reply.ts';
+import { parsedObject, textAt } from '../../go/http-client/reply.ts';
 import { clientAddress } from '../http/client-address.ts';
 import { hasBody } from '../http/early-response.ts';
 import type { RejectedPostReason, RejectedPostsMetrics } from './rejected-posts.metrics.ts';

@@ -1,8 +1,8 @@
-import { compileAnchored, type TextTest } from '../../labels/regexp/regexp.ts';
+import { compileAnchored, type TextTest } from '../../go/regexp/regexp.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Matcher } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { exceededPatternLimit } from '../../labels/regexp/regexp-limits.ts';
+import { exceededPatternLimit } from '../../go/regexp/regexp-limits.ts';
 import { ApiError } from '../http/api-error.ts';
 import { exceededFilterLimit } from './matcher-limits.ts';
 

@@ -1,5 +1,5 @@
 import { patternsByGrammar } from '../../labels/matchers/matcher-parser.ts';
-import { exceededPatternLimit } from '../../labels/regexp/regexp-limits.ts';
+import { exceededPatternLimit } from '../../go/regexp/regexp-limits.ts';
 
 /** Per silence. Storing and indexing tens of thousands blocks the event loop for seconds. */
 export const MAX_MATCHERS = 1000;

@@ -3,9 +3,9 @@ import { createSecureContext } from 'node:tls';
 import type { SecureContextOptions, SecureVersion } from 'node:tls';
 import { compact } from '../../base/compact.ts';
 import { messageOf } from '../../base/errors.ts';
-import { type ChainCheck, chainCheck } from '../../base/node/tls/chain-check.ts';
-import { systemCertificates } from '../../base/node/tls/system-certificates.ts';
-import { anchorsIn, trustIn } from '../../base/node/tls/trust-anchors.ts';
+import { type ChainCheck, chainCheck } from '../../go/tls/chain-check.ts';
+import { systemCertificates } from '../../go/tls/system-certificates.ts';
+import { anchorsIn, trustIn } from '../../go/tls/trust-anchors.ts';
 import { opensslCiphers, opensslCurves, type Version } from './tls-names.ts';
 import type { ClientAuth, ServerTls } from './server-tls.ts';
 

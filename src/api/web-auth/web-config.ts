@@ -7,7 +7,7 @@ import { isTreeMap, Scalar } from '../../base/schema/scalar.ts';
 import { Secret } from '../../base/secret.ts';
 import { ProblemLocator } from '../../config/problem-locator.ts';
 import { ConfigError, type ConfigWarning } from '../../config/problem.ts';
-import { readYaml } from '../../base/yaml/document.ts';
+import { readYaml } from '../../go/yaml/document.ts';
 import { decoyOf, hashProblem } from './bcrypt-hash.ts';
 import { resolveServerTls, serverTlsSchema } from './server-tls-schema.ts';
 import type { ServerTls } from './server-tls.ts';

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import type { Endpoint } from '../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
-import { type HostPort, parseHostPort } from '../../cluster/gossip/peer-addresses.ts';
+import { type HostPort, parseHostPort } from '../../go/memberlist/peer-addresses.ts';
 import { type DatabaseAddress, parseDatabaseUrl } from '../../state/postgres/database-url.ts';
 import { FLAGS } from '../../base/flags/flag-table.ts';
 import type { FlagKey, FlagValues } from '../../base/flags/flag-table.ts';

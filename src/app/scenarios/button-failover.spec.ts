@@ -3,7 +3,7 @@ import { TestCluster } from '../testing/test-cluster.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import { MemoryDisk } from '../../state/testing/memory-store.ts';
 import { ButtonConnections } from '../../api/buttons/button-connections.ts';
 

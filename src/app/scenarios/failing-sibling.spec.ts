@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
 import { HOUR_MS } from '../../base/duration.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { equal } from '../../muting/silences/testing/a-silence.ts';
 import type { Notifier } from '../../notify/notifier.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { ConfigReloader } from '../../config/reloader.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import { type ClusterReplica, TestCluster } from '../testing/test-cluster.ts';
 
 const sms = (interval: string, sendResolved = false): string =>

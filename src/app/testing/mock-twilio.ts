@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import { contentOf, type HttpSender } from '../../http-client/http-sender.ts';
+import { contentOf, type HttpSender } from '../../go/http-client/http-sender.ts';
 import { MockCall, type PostForm } from '../../receivers/calls/testing/mock-call.ts';
 
 /** How long the carrier takes to report a call that does not ring. */

@@ -1,7 +1,7 @@
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { ConfigReloader } from '../../config/reloader.ts';
 import { Router } from '../../generation/router.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import { NotificationLog } from '../../notify/log/notification-log.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { type ClusterReplica, TestCluster } from './test-cluster.ts';

@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import type { WatchedClock } from '../../base/time/watched-clock.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import { completeConfig, type LoadedConfig } from '../../config/config-source.ts';
 import { loadConfig } from '../../config/load.ts';
 import { DEFAULT_TEMPLATES } from '../../receivers/kinds.ts';

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { NodeTemplateFiles } from '../../base/node/template-files.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import { completeConfig, type LoadedConfig } from '../../config/config-source.ts';
 import type { Config } from '../../config/config.ts';
 import { DEFAULT_TEMPLATES } from '../../receivers/kinds.ts';

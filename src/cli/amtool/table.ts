@@ -1,7 +1,7 @@
-import { UTC } from '../../base/zones/location.ts';
-import { formatTime } from '../../templates/time/format.ts';
-import { RFC3339_NANO } from '../../templates/time/layout.ts';
-import { parseTime } from '../../templates/time/parse.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { formatTime } from '../../go/time/format.ts';
+import { RFC3339_NANO } from '../../go/time/layout.ts';
+import { parseTime } from '../../go/time/parse.ts';
 import { printable } from '../text.ts';
 
 const COLUMN_GAP = 2;

@@ -1,5 +1,5 @@
 import { finish } from '../../base/time-slices.ts';
-import { printYaml } from '../../base/yaml/print.ts';
+import { printYaml } from '../../go/yaml/print.ts';
 import type { Config } from '../../config/config.ts';
 import { printableTree } from '../../config/marshal/tree.ts';
 import { redactConfigError } from '../../config/problem.ts';

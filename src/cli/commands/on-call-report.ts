@@ -1,5 +1,5 @@
 import { reportCsv, toHours } from '../../api/ext/schedules/report-csv.ts';
-import { zoneProblem } from '../../base/zones/zones.ts';
+import { zoneProblem } from '../../go/zones/zones.ts';
 import type { OnCallReport, OnCallReportRow } from '../../contract/on-call-report.ts';
 import { DEFAULT_WORKING_HOURS } from '../../contract/review-options.ts';
 import { formatTable } from '../amtool/table.ts';

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../../base/duration.ts';
-import { GoTime } from '../../templates/time/go-time.ts';
-import type { Location } from '../../base/zones/location.ts';
+import { GoTime } from '../../go/time/go-time.ts';
+import type { Location } from '../../go/zones/location.ts';
 import type { PlainAlert, PlainData } from '../../templates/values/notification-data.ts';
 
 /** The sample data of `amtool template render`: one firing and one resolved alert. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import { fileTree } from '../../templates/testing/file-tree.ts';
 import { type CliResult, runTestCli } from '../testing/run-cli.ts';
 import { templateRender } from './template-render.ts';

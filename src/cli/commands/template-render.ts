@@ -1,9 +1,9 @@
-import { machineZone } from '../../base/node/machine-zone.ts';
+import { machineZone } from '../../go/zones/machine-zone.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { decodeText } from '../../base/encoding/decode-text.ts';
 import { NodeTemplateFiles } from '../../base/node/template-files.ts';
 import type { Clock } from '../../base/clock.ts';
-import type { Location } from '../../base/zones/location.ts';
+import type { Location } from '../../go/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../receivers/kinds.ts';
 import type { TemplateFiles } from '../../templates/glob.ts';
 import { readTemplateFiles } from '../../templates/template-files.ts';

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
-import type { Transport } from './transport/transport.ts';
+import type { Transport } from '../../go/memberlist/transport/transport.ts';
 
 interface IdentityCheck {
   readonly to: Endpoint;

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../base/endpoint.ts';
 import type { Logger } from '../../base/logger.ts';
-import type { Member } from './swim/member.ts';
+import type { Member } from '../../go/memberlist/swim/member.ts';
 
 /** Callbacks to the application, like memberlist's delegates. Exceptions are logged and ignored. */
 export interface MemberlistDelegate {

@@ -7,14 +7,14 @@ import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
 import type { MemberlistDelegate } from './memberlist-delegate.ts';
 import { Memberlist, type MemberlistOptions } from './memberlist.ts';
-import type { Member } from './swim/member.ts';
+import type { Member } from '../../go/memberlist/swim/member.ts';
 import {
   type LinkConditions,
   MemoryNetwork,
   PERFECT_LINK,
-} from './transport/testing/memory-network.ts';
-import type { Transport, TransportHandler } from './transport/transport.ts';
-import type { PushPullMember } from './wire/messages.ts';
+} from '../../go/memberlist/transport/testing/memory-network.ts';
+import type { Transport, TransportHandler } from '../../go/memberlist/transport/transport.ts';
+import type { PushPullMember } from '../../go/memberlist/wire/messages.ts';
 
 let clock: ManualClock;
 let network: MemoryNetwork;

@@ -6,22 +6,26 @@ import type { Random } from '../../base/random.ts';
 import { wasPaused } from '../pause-detector.ts';
 import { isBatch } from '../link/batch.ts';
 import type { JoinTarget } from '../membership.ts';
-import type { SwimEffect, SwimInput } from './swim/effects.ts';
+import type { SwimEffect, SwimInput } from '../../go/memberlist/swim/effects.ts';
 import { verifyIdentity } from './identity.ts';
 import { GuardedDelegate, type MemberlistDelegate } from './memberlist-delegate.ts';
-import type { Member } from './swim/member.ts';
+import type { Member } from '../../go/memberlist/swim/member.ts';
 import {
   ALERTMANAGER_DEFAULTS,
   type SwimIdentity,
   type SwimConfig,
   type SwimOptions,
-} from './swim/options.ts';
-import { Swim } from './swim/swim.ts';
-import type { Transport } from './transport/transport.ts';
-import type { Ping, PushPull, StreamMessage } from './wire/messages.ts';
-import { MESSAGE_TYPE } from './wire/message-types.ts';
-import { decodePacket, encodePacket } from './wire/packet.ts';
-import { encodeRecipient, isForAnotherMember, RECIPIENT_BYTES } from './wire/recipient.ts';
+} from '../../go/memberlist/swim/options.ts';
+import { Swim } from '../../go/memberlist/swim/swim.ts';
+import type { Transport } from '../../go/memberlist/transport/transport.ts';
+import type { Ping, PushPull, StreamMessage } from '../../go/memberlist/wire/messages.ts';
+import { MESSAGE_TYPE } from '../../go/memberlist/wire/message-types.ts';
+import { decodePacket, encodePacket } from '../../go/memberlist/wire/packet.ts';
+import {
+  encodeRecipient,
+  isForAnotherMember,
+  RECIPIENT_BYTES,
+} from '../../go/memberlist/wire/recipient.ts';
 
 const MAX_CONCURRENT_JOINS = 8;
 const EMPTY = new Uint8Array();

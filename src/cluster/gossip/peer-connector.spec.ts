@@ -9,7 +9,10 @@ import { ClusterMetrics } from '../cluster.metrics.ts';
 import { clusterOptions } from '../link/testing/test-network.ts';
 import { OWN_META } from '../membership.ts';
 import { Memberlist } from './memberlist.ts';
-import { MemoryNetwork, PERFECT_LINK } from './transport/testing/memory-network.ts';
+import {
+  MemoryNetwork,
+  PERFECT_LINK,
+} from '../../go/memberlist/transport/testing/memory-network.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;

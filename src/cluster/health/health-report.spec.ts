@@ -11,7 +11,10 @@ import type { ClusterHealth, MemberHealth } from '../../contract/cluster-health.
 import { Cluster } from '../cluster.ts';
 import { ClusterMetrics } from '../cluster.metrics.ts';
 import { Memberlist } from '../gossip/memberlist.ts';
-import { MemoryNetwork, PERFECT_LINK } from '../gossip/transport/testing/memory-network.ts';
+import {
+  MemoryNetwork,
+  PERFECT_LINK,
+} from '../../go/memberlist/transport/testing/memory-network.ts';
 import { clusterOptions, TestNetwork } from '../link/testing/test-network.ts';
 import { OWN_META } from '../membership.ts';
 import { healthReport } from './health-report.ts';

@@ -11,7 +11,7 @@ import type {
   MissingPeer,
 } from '../../contract/cluster-health.ts';
 import type { Cluster } from '../cluster.ts';
-import { sameEndpoint } from '../gossip/swim/validation.ts';
+import { sameEndpoint } from '../../go/memberlist/swim/validation.ts';
 import type { UnreachablePeer } from './configured-peers.ts';
 import { causeOf, type Failure } from './failure.ts';
 import type { KnownMember } from './member-directory.ts';

@@ -2,7 +2,7 @@ import type { Clock } from '../../base/clock.ts';
 import { HOUR_MS } from '../../base/duration.ts';
 import type { MemberIdentity } from '../../contract/cluster-health.ts';
 import { formatEndpoint } from '../../base/endpoint.ts';
-import { sameEndpoint } from '../gossip/swim/validation.ts';
+import { sameEndpoint } from '../../go/memberlist/swim/validation.ts';
 import { type ClusterMember, isTocsin } from '../membership.ts';
 import { causeOf, type Failure, withAttempt } from './failure.ts';
 import type { MemberInfo } from './member-info.ts';

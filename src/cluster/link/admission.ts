@@ -4,7 +4,7 @@ import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { type Endpoint, formatEndpoint } from '../../base/endpoint.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { sameEndpoint } from '../gossip/swim/validation.ts';
+import { sameEndpoint } from '../../go/memberlist/swim/validation.ts';
 import { causeOf, type Failure, withAttempt } from '../health/failure.ts';
 import type { ClusterMember, Membership } from '../membership.ts';
 import {

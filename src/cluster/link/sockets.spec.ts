@@ -15,10 +15,10 @@ import { Replicas } from '../database/replicas.ts';
 import { seal, unseal } from '../database/sealed.ts';
 import { Memberlist } from '../gossip/memberlist.ts';
 import { type ClusterDelegate, type Membership, OWN_META } from '../membership.ts';
-import { openNodeTransport } from '../gossip/transport/node-transport.ts';
-import { RecordingObserver } from '../gossip/transport/testing/recording-observer.ts';
-import type { ClusterTls } from '../gossip/transport/tls/cluster-tls.ts';
-import { openTlsTransport } from '../gossip/transport/tls/tls-transport.ts';
+import { openNodeTransport } from '../../go/memberlist/transport/node-transport.ts';
+import { RecordingObserver } from '../../go/memberlist/transport/testing/recording-observer.ts';
+import type { ClusterTls } from '../../go/memberlist/transport/tls/cluster-tls.ts';
+import { openTlsTransport } from '../../go/memberlist/transport/tls/tls-transport.ts';
 import { MAX_PAYLOAD_BYTES } from './channel.ts';
 import { clusterOptions } from './testing/test-network.ts';
 

@@ -1,6 +1,6 @@
 import { readTree, type Schema } from '../../base/schema/schema.ts';
 import type { Steps } from '../../base/time-slices.ts';
-import { readYamlInSteps } from '../../base/yaml/document.ts';
+import { readYamlInSteps } from '../../go/yaml/document.ts';
 import type { EnvExpander } from '../expand-env.ts';
 import { ProblemLocator } from '../problem-locator.ts';
 import { byPosition, ConfigError, type ConfigProblem } from '../problem.ts';

@@ -1,5 +1,5 @@
 import { isNull, isTreeMap, type Tree, type TreeList } from '../../base/schema/scalar.ts';
-import { emptyRecord } from '../../base/yaml/source.ts';
+import { emptyRecord } from '../../go/yaml/source.ts';
 import type { Path } from '../problem.ts';
 import type { Origin } from './origins.ts';
 

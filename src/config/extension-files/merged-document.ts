@@ -1,7 +1,7 @@
 import { Scalar, type Tree } from '../../base/schema/scalar.ts';
 import type { Issue } from '../../base/schema/schema.ts';
-import { readYaml } from '../../base/yaml/document.ts';
-import { nodeAt } from '../../base/yaml/source.ts';
+import { readYaml } from '../../go/yaml/document.ts';
+import { nodeAt } from '../../go/yaml/source.ts';
 import { ProblemLocator, type UnlocatedWarning } from '../problem-locator.ts';
 import type { ConfigProblem, ConfigWarning, Path } from '../problem.ts';
 import { type Origin, originOf } from './origins.ts';

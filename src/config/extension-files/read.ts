@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { checkTextFileSize, readTextFile, rereadTextFile } from '../../base/node/text-file.ts';
 import { readYamlDirectory } from '../../base/node/yaml-directory.ts';
-import { MAX_DOCUMENT_LENGTH } from '../../base/yaml/document.ts';
+import { MAX_DOCUMENT_LENGTH } from '../../go/yaml/document.ts';
 import type { ExtensionsText } from './texts.ts';
 
 /** Reads the value of `--config.extensions`. `readFile` reads it unless it is a directory. */

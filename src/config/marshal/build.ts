@@ -2,7 +2,7 @@ import { Scalar } from '../../base/schema/scalar.ts';
 import type { Tree } from '../../base/schema/scalar.ts';
 import { SECRET_TOKEN } from '../../base/secret.ts';
 import type { Secret } from '../../base/secret.ts';
-import type { Entry, Printable } from '../../base/yaml/print.ts';
+import type { Entry, Printable } from '../../go/yaml/print.ts';
 
 /** Omitted if the value is undefined. */
 export type OptionalEntry = readonly [key: string, value: Printable | undefined];

@@ -2,7 +2,7 @@ import { formatPromDuration } from '../../base/duration.ts';
 import { Secret } from '../../base/secret.ts';
 import type { ReceiverDefaults } from '../../receivers/defaults-schema.ts';
 import type { GlobalConfig } from '../global.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 import { nonEmptyText, map, secret, text, verbatim } from './build.ts';
 import type { OptionalEntry } from './build.ts';
 import { http, tls } from './http.ts';

@@ -9,8 +9,8 @@ import type {
   OAuth2,
   ProxyConfig,
   TlsConfig,
-} from '../../http-client/config/schema.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+} from '../../go/http-client/config/schema.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 import {
   nonEmptyText,
   list,

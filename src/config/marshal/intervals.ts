@@ -1,7 +1,7 @@
 import type { InclusiveRange, MinuteRange } from '../../muting/time-intervals/ranges.ts';
 import { WEEKDAYS } from '../../muting/time-intervals/ranges.ts';
 import type { NamedTimeInterval, TimeInterval } from '../../muting/time-intervals/schema.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 import { list, map, text } from './build.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { RawJson } from '../../base/encoding/go-json.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 import { goFloat, map, sorted, text, verbatim } from './build.ts';
 
 export function jsonValue(value: unknown): Printable {

@@ -2,7 +2,7 @@ import { isTreeMap } from '../../base/schema/scalar.ts';
 import type { Tree } from '../../base/schema/scalar.ts';
 import type { Steps } from '../../base/time-slices.ts';
 import type { Config } from '../config.ts';
-import { printYaml } from '../../base/yaml/print.ts';
+import { printYaml } from '../../go/yaml/print.ts';
 import { lazyList, map, texts } from './build.ts';
 import { global } from './global.ts';
 import { IntervalPrinter } from './intervals.ts';

@@ -5,7 +5,7 @@ import type {
   EventWebhook,
 } from '../../history/event-recorder/schema.ts';
 import type { TracingConfig } from '../../telemetry/tracing/schema.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 import {
   nonEmptyText,
   nonZeroFloat,

@@ -2,7 +2,7 @@ import { formatPromDuration } from '../../base/duration.ts';
 import type { GivenInhibitRule } from '../../muting/inhibition/schema.ts';
 import type { GivenMatchers } from '../../labels/schema.ts';
 import type { GivenRoute } from '../../routing/tree/schema.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 import { nonEmptyText, lazyList, list, map, sorted, text, texts, verbatim } from './build.ts';
 import type { OptionalEntry } from './build.ts';
 

@@ -1,5 +1,5 @@
 import { isTreeMap, Scalar, type Tree, withMergedItems } from '../../base/schema/scalar.ts';
-import type { Printable } from '../../base/yaml/print.ts';
+import type { Printable } from '../../go/yaml/print.ts';
 
 /** A file as written, including its secrets, with aliases, merge keys and variables resolved. */
 export function printableTree(node: Tree, key = ''): Printable {

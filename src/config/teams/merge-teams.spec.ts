@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { finish } from '../../base/time-slices.ts';
-import { printYaml } from '../../base/yaml/print.ts';
+import { printYaml } from '../../go/yaml/print.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { routesByName } from '../../routing/dispatch/match-routes.ts';
 import { RouteTree } from '../../routing/tree/route.ts';

@@ -8,7 +8,7 @@ import {
   withMergedItems,
 } from '../../base/schema/scalar.ts';
 import { mapInSteps, type Steps } from '../../base/time-slices.ts';
-import { emptyRecord, nodeAt } from '../../base/yaml/source.ts';
+import { emptyRecord, nodeAt } from '../../go/yaml/source.ts';
 import { INTEGRATION_KINDS } from '../../receivers/kinds.ts';
 import { listKey } from '../../receivers/schema.ts';
 import {

@@ -1,6 +1,6 @@
 // All files share one set of names, as in the merged file. These rules keep a team independent of the others' names.
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
-import { nodeAt } from '../../base/yaml/source.ts';
+import { nodeAt } from '../../go/yaml/source.ts';
 import type { ConfigProblem, Path } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
 import { issueAt, itemsOf, type TeamFile, textAt } from './team-file.ts';

@@ -1,7 +1,7 @@
 import { basename, extname } from 'node:path';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { readYamlDirectory, type YamlDirectory } from '../../base/node/yaml-directory.ts';
-import { MAX_DOCUMENT_LENGTH } from '../../base/yaml/document.ts';
+import { MAX_DOCUMENT_LENGTH } from '../../go/yaml/document.ts';
 import { combinedText } from '../extension-files/read.ts';
 
 /** In characters. It is the size of a Kubernetes ConfigMap, and keeps one file from using up the limit of the directory. */

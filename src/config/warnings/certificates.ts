@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/errors.ts';
-import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
-import type { TlsConfig } from '../../http-client/config/schema.ts';
-import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
+import { SecureContexts } from '../../go/tls/secure-contexts.ts';
+import type { TlsConfig } from '../../go/http-client/config/schema.ts';
+import { readTlsNow, tlsOptions } from '../../go/http-client/transport/tls-material.ts';
 import type { IntegrationConfig } from '../../receivers/schema.ts';
 import type { LoadedConfig } from '../load.ts';
 import type { ConfigWarning } from '../problem.ts';

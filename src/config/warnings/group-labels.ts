@@ -1,7 +1,7 @@
 import { Scalar } from '../../base/schema/scalar.ts';
-import { nodeAt } from '../../base/yaml/source.ts';
-import type { Statement } from '../../templates/engine/nodes.ts';
-import { parse } from '../../templates/engine/parse/parse.ts';
+import { nodeAt } from '../../go/yaml/source.ts';
+import type { Statement } from '../../go/text-template/nodes.ts';
+import { parse } from '../../go/text-template/parse/parse.ts';
 import type { ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import type { ScalarAt } from '../scalars.ts';

@@ -1,5 +1,5 @@
 import { Scalar } from '../../base/schema/scalar.ts';
-import { nodeAt } from '../../base/yaml/source.ts';
+import { nodeAt } from '../../go/yaml/source.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { NoticeRecipients } from '../../on-call/messages/notices/recipients.ts';
 import type { Config } from '../config.ts';

@@ -1,7 +1,7 @@
 // Rotations that are valid, but probably page someone other than intended.
 import { DAY_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import { covers, type Period, periodOf } from '../../on-call/schedules/rotation.ts';
 import { Schedule } from '../../on-call/schedules/schedule.ts';
 import type { RotationConfig, ScheduleConfig } from '../../on-call/schedules/schema.ts';

@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import { finish } from '../../base/time-slices.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import { findConflicts } from '../../on-call/schedules/conflicts.ts';
 import { Roster } from '../../on-call/schedules/roster.ts';
 import type { Config } from '../config.ts';

@@ -1,6 +1,6 @@
 import { DAY_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import { joinSegments, Schedule, type Segment } from '../../on-call/schedules/schedule.ts';
 import type { Config } from '../config.ts';
 import type { Locators } from '../extension-files/merged-document.ts';

@@ -1,7 +1,7 @@
 import { compareBytewise } from '../../base/compare.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Steps } from '../../base/time-slices.ts';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import type {
   OnCallReport,
   OnCallReportRow,

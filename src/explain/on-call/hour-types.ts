@@ -1,6 +1,6 @@
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
-import { timestampOf } from '../../base/zones/local-time.ts';
-import type { Location } from '../../base/zones/location.ts';
+import { timestampOf } from '../../go/zones/local-time.ts';
+import type { Location } from '../../go/zones/location.ts';
 import type { WorkingHours } from '../../contract/review-options.ts';
 import { Calendar } from '../../history/review/calendar.ts';
 import type { Period } from '../../on-call/schedules/rotation.ts';

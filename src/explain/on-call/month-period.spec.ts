@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import { monthPeriod } from './month-period.ts';
 
 /** It is already January in Shanghai. */

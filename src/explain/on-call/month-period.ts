@@ -1,5 +1,5 @@
-import { localTimeOf, timestampOf } from '../../base/zones/local-time.ts';
-import type { Location } from '../../base/zones/location.ts';
+import { localTimeOf, timestampOf } from '../../go/zones/local-time.ts';
+import type { Location } from '../../go/zones/location.ts';
 import type { Period } from '../../on-call/schedules/rotation.ts';
 
 export const MONTH_PATTERN = /^(last|[2-9]\d{3}-(0[1-9]|1[0-2]))$/;

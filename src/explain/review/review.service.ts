@@ -6,7 +6,7 @@ import type { TimelineGap } from '../../contract/timeline.ts';
 import { firstInSteps } from '../../base/sort-in-steps.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import { ClusterHistory, type ClusterPage } from '../../history/cluster/cluster-history.ts';
 import type { RecordedAudit } from '../../history/history-store.ts';
 import type { HistoryGap } from '../../history/markers.ts';

@@ -1,4 +1,4 @@
-import type { TlsConfig } from '../../http-client/config/schema.ts';
+import type { TlsConfig } from '../../go/http-client/config/schema.ts';
 
 /** Settings of the Kafka thread. Must survive structured cloning. */
 export interface KafkaThreadData {

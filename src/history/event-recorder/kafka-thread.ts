@@ -2,14 +2,14 @@
 import type { ConnectionOptions } from '@platformatic/kafka';
 import dns from 'node:dns';
 import { workerData } from 'node:worker_threads';
-import { lookupWith } from '../../base/dns/resolver.ts';
+import { lookupWith } from '../../go/dns/resolver.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
-import { nodeResolver } from '../../base/node/node-resolver.ts';
+import { nodeResolver } from '../../go/dns/node-resolver.ts';
 import { readTextFileSync } from '../../base/node/text-file.ts';
 import { serveRequests } from '../../base/node/worker-server.ts';
 import { Secret } from '../../base/secret.ts';
-import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
-import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
+import { SecureContexts } from '../../go/tls/secure-contexts.ts';
+import { readTlsNow, tlsOptions } from '../../go/http-client/transport/tls-material.ts';
 import { eventBinary } from './event-binary.ts';
 import type { KafkaRequest, KafkaThreadData } from './kafka-messages.ts';
 import { KafkaProducer } from './kafka-producer.ts';

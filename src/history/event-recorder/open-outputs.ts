@@ -11,9 +11,9 @@ import { KafkaOutput } from './kafka-output.ts';
 import { KafkaWorker } from './kafka-worker.ts';
 import type { EventKafka, EventRecorderConfig } from './schema.ts';
 import { WebhookOutput } from './webhook-output.ts';
-import { createHttpSender, type HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../http-client/config/schema.ts';
-import { readTlsNow } from '../../http-client/transport/tls-material.ts';
+import { createHttpSender, type HttpSenderDeps } from '../../go/http-client/create-http-sender.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../go/http-client/config/schema.ts';
+import { readTlsNow } from '../../go/http-client/transport/tls-material.ts';
 
 export const KAFKA_DEFAULTS = { clientId: 'alertmanager', acks: 'leader', compression: 'none' };
 

@@ -1,5 +1,5 @@
 import { parseExample, required, type SectionDocs } from '../../base/schema/key-docs.ts';
-import { httpConfigDocs, tlsConfigDocs } from '../../http-client/config/schema.docs.ts';
+import { httpConfigDocs, tlsConfigDocs } from '../../go/http-client/config/schema.docs.ts';
 import { DEFAULT_BUFFER_SIZE } from './kafka-output.ts';
 import { KAFKA_DEFAULTS } from './open-outputs.ts';
 import { eventRecorderSchema } from './schema.ts';

@@ -11,9 +11,9 @@ import {
 import type { Report, Schema } from '../../base/schema/schema.ts';
 import { SECRET_TOKEN } from '../../base/secret.ts';
 import type { Secret } from '../../base/secret.ts';
-import { httpConfig, joinHttpPaths } from '../../http-client/config/http-config-schema.ts';
-import type { HttpConfig, TlsConfig } from '../../http-client/config/schema.ts';
-import { joinTlsPaths, tlsConfig } from '../../http-client/config/tls-schema.ts';
+import { httpConfig, joinHttpPaths } from '../../go/http-client/config/http-config-schema.ts';
+import type { HttpConfig, TlsConfig } from '../../go/http-client/config/schema.ts';
+import { joinTlsPaths, tlsConfig } from '../../go/http-client/config/tls-schema.ts';
 
 export interface NamedOutput {
   /** Replaces the destination in metrics and logs. Alertmanager requires it. */

@@ -1,7 +1,7 @@
 import { backoffMs } from '../../base/backoff.ts';
 import { type Clock, sleep, type Timer } from '../../base/clock.ts';
 import { type ErrorSummary, summarizeError } from '../../base/errors.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import type { EventRecorderMetrics } from './event-recorder.metrics.ts';
 import type { EncodedEvent, EventOutput } from './output.ts';
 import type { OutputProblems } from './output-problems.ts';

@@ -2,7 +2,7 @@ import type pg from 'pg';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
+import { SecureContexts } from '../../go/tls/secure-contexts.ts';
 import type { Connection } from '../../state/postgres/connection.ts';
 import type { DatabaseAddress } from '../../state/postgres/database-url.ts';
 import { openClient } from '../../state/postgres/open-client.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseWorkingHours } from '../../contract/review-options.ts';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import { Calendar, dateOfDay } from './calendar.ts';
 
 describe('Calendar', () => {

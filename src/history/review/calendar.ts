@@ -1,6 +1,6 @@
 import type { WorkingHours } from '../../contract/review-options.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
-import type { Location } from '../../base/zones/location.ts';
+import type { Location } from '../../go/zones/location.ts';
 
 /** 1970-01-01 was a Thursday. */
 const FIRST_WEEKDAY = 4;

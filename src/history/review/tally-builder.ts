@@ -1,5 +1,5 @@
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import { parseTexts } from '../../labels/pairs-json.ts';
 import type { NotificationSeries, RecordedFiring } from '../history-store.ts';
 import type { HistoryGap } from '../markers.ts';

@@ -1,7 +1,7 @@
 // Sound but incomplete, like `implication.ts`. Assumes that `.` matches any character of a label value.
 import { pinnedValues } from './implication.ts';
 import { createMatcher, formatMatcher, type Matcher } from './matcher.ts';
-import { type Branch, branchesOf } from '../regexp/pattern-branches.ts';
+import { type Branch, branchesOf } from '../../go/regexp/pattern-branches.ts';
 
 const NEGATION = { '=': '!=', '!=': '=', '=~': '!~', '!~': '=~' } as const;
 

@@ -1,4 +1,4 @@
-import { literalsOf } from '../regexp/literals.ts';
+import { literalsOf } from '../../go/regexp/literals.ts';
 import { equalMatchers, type Matcher } from './matcher.ts';
 
 /** Narrowing a longer list would block the event loop. Skipping it is sound: it only removes values. */

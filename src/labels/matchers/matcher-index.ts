@@ -1,5 +1,5 @@
 import { heapShareBytes } from '../../base/memory/heap-shares.ts';
-import { literalsOf } from '../regexp/literals.ts';
+import { literalsOf } from '../../go/regexp/literals.ts';
 import type { Matcher } from './matcher.ts';
 import type { Pairs } from '../pairs.ts';
 import { SubstringIndex } from './substring-index.ts';

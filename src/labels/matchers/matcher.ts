@@ -2,7 +2,7 @@ import { compareBytewise } from '../../base/compare.ts';
 import { goQuote } from '../../base/encoding/go-quote.ts';
 import { hasReservedCharacter } from '../label-name.ts';
 import type { Pairs } from '../pairs.ts';
-import { compileAnchored, type TextTest } from '../regexp/regexp.ts';
+import { compileAnchored, type TextTest } from '../../go/regexp/regexp.ts';
 
 export type MatchOperator = '=' | '!=' | '=~' | '!~';
 

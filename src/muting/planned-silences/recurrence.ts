@@ -1,4 +1,4 @@
-import type { Zones } from '../../base/zones/zones.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import type { TimeInterval } from '../time-intervals/schema.ts';
 import { TimeMuter } from '../time-intervals/time-muter.ts';
 import type { RecurrenceOf } from './occurrences.ts';

@@ -4,7 +4,7 @@ import { Clock } from '../../base/clock.ts';
 import type { Commit, Reloadable } from '../../base/reloadable.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import type { TimeInterval } from '../time-intervals/schema.ts';
 import { PlannedSilenceReconciler } from './reconciler.ts';
 import { recurrenceOf } from './recurrence.ts';

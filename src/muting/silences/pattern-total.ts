@@ -1,4 +1,4 @@
-import { compileAnchored, programSize, releaseProgram } from '../../labels/regexp/regexp.ts';
+import { compileAnchored, programSize, releaseProgram } from '../../go/regexp/regexp.ts';
 import { PLAN_ANNOTATION } from './query.ts';
 import type { Silence } from './silence.ts';
 import { addTo } from './silence-space.ts';

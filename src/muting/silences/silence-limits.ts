@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Flags } from '../../base/flags/flags.ts';
 import { HEAP_LIMIT_BYTES, heapShareBytes } from '../../base/memory/heap-shares.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { PROGRAM_CAPACITY } from '../../labels/regexp/regexp-limits.ts';
+import { PROGRAM_CAPACITY } from '../../go/regexp/regexp-limits.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
 import { encodeMeshSilence } from '../../state/records/wire/mesh-silence.ts';
 import { MAX_MESSAGE_BYTES } from '../../state/records/wire/stream.ts';

@@ -1,5 +1,5 @@
 import { textBytes } from '../../base/memory/heap-shares.ts';
-import { uncompiledBytes } from '../../labels/regexp/regexp.ts';
+import { uncompiledBytes } from '../../go/regexp/regexp.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
 
 /** Measured heap space of a silence and of each matcher or annotation, with their index entries and without their text. */

@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/errors.ts';
 import { goQuote } from '../../base/encoding/go-quote.ts';
-import { literalsOf } from '../../labels/regexp/literals.ts';
-import { assertPattern, compileAnchored } from '../../labels/regexp/regexp.ts';
+import { literalsOf } from '../../go/regexp/literals.ts';
+import { assertPattern, compileAnchored } from '../../go/regexp/regexp.ts';
 import type { MatcherRecord, SilenceRecord } from '../../state/records/records.ts';
 import { PLAN_ANNOTATION } from './query.ts';
 

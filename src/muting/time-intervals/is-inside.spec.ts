@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { readFileSync } from 'node:fs';
-import { UTC } from '../../base/zones/location.ts';
-import { databaseZone, Zones } from '../../base/zones/zones.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { databaseZone, Zones } from '../../go/zones/zones.ts';
 import { boundaryAfter, isInside } from './is-inside.ts';
 import { parseDaysOfMonth, parseMinute, parseMonths, parseWeekdays, parseYears } from './ranges.ts';
 import type { TimeInterval } from './schema.ts';

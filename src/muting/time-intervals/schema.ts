@@ -1,6 +1,6 @@
 import { nonEmptyText, list, object, optional, text, transform } from '../../base/schema/schema.ts';
 import type { Schema } from '../../base/schema/schema.ts';
-import { zoneProblem } from '../../base/zones/zones.ts';
+import { zoneProblem } from '../../go/zones/zones.ts';
 import { parseDaysOfMonth, parseMinute, parseMonths, parseWeekdays, parseYears } from './ranges.ts';
 import type { InclusiveRange, MinuteRange } from './ranges.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { MuteDecision } from '../../alerts/muting.ts';
-import { UTC } from '../../base/zones/location.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import type { TimeInterval } from './schema.ts';
 import { TimeMuter } from './time-muter.ts';
 

@@ -1,7 +1,7 @@
 import { civilDate, dayNumber } from '../../base/time/calendar.ts';
-import { localTimeOf } from '../../base/zones/local-time.ts';
-import type { Location } from '../../base/zones/location.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import { localTimeOf } from '../../go/zones/local-time.ts';
+import type { Location } from '../../go/zones/location.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 
 const MS_PER_SECOND = 1000;
 const SECONDS_PER_DAY = 86_400;

@@ -4,7 +4,7 @@ import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Secret } from '../../base/secret.ts';
 import { stub } from '../../base/testing/stub.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import type { Press, PressReply } from '../../receivers/buttons/listener.ts';
 import { withButton } from '../../receivers/buttons/with-button.ts';

@@ -1,6 +1,6 @@
 // Checks that need both the schedules and the complete receivers. Paths are relative to the extensions file.
 import type { Report } from '../../base/schema/schema.ts';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { membershipEnds } from './schedule.ts';
 import { membersOf, type ScheduleConfig } from './schema.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { DAY_MS } from '../../base/duration.ts';
 import { finish, type Steps } from '../../base/time-slices.ts';
-import { UTC } from '../../base/zones/location.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import { loadConfig } from '../../config/load.ts';
 import { scheduleConflictWarnings } from '../../config/warnings/schedule-conflicts.ts';
 import { type ChangePlan, ChangePlanner } from './change-planner.ts';

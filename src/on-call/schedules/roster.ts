@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { DAY_MS } from '../../base/duration.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';

@@ -1,5 +1,5 @@
-import { localTimeOf, timestampOf } from '../../base/zones/local-time.ts';
-import type { Location } from '../../base/zones/location.ts';
+import { localTimeOf, timestampOf } from '../../go/zones/local-time.ts';
+import type { Location } from '../../go/zones/location.ts';
 import type { Spans } from '../../muting/time-intervals/spans.ts';
 import type { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
 import type { RotationConfig } from './schema.ts';

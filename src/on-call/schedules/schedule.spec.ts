@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
-import { UTC } from '../../base/zones/location.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import type { Override } from './override-kind.ts';
 import { joinSegments, Schedule, type Segment } from './schedule.ts';

@@ -12,7 +12,7 @@ import {
   transform,
 } from '../../base/schema/schema.ts';
 import type { Report, Schema } from '../../base/schema/schema.ts';
-import { zoneProblem } from '../../base/zones/zones.ts';
+import { zoneProblem } from '../../go/zones/zones.ts';
 import { checkUniqueNames, itemList, type ListSection } from '../../config/extension-section.ts';
 import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import type { Matcher } from '../../labels/matchers/matcher.ts';

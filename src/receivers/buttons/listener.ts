@@ -1,7 +1,7 @@
 // The interface between the adapters in `receivers/kinds` and the handling of presses in `api/buttons`.
-import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
-import type { HttpConfig } from '../../http-client/config/schema.ts';
+import type { HttpSenderDeps } from '../../go/http-client/create-http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
+import type { HttpConfig } from '../../go/http-client/config/schema.ts';
 import type { SendResult } from '../../notify/notifier.ts';
 import type { Language } from '../../templates/translations/translations.ts';
 

@@ -1,6 +1,6 @@
 import type { Secret } from '../../base/secret.ts';
-import type { HttpConfig } from '../../http-client/config/schema.ts';
-import type { SecretSource } from '../../http-client/config/secret-source.ts';
+import type { HttpConfig } from '../../go/http-client/config/schema.ts';
+import type { SecretSource } from '../../go/http-client/config/secret-source.ts';
 
 export interface NtfyButtons {
   /** Includes the access token. */

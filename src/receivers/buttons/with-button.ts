@@ -1,6 +1,6 @@
 import type { ButtonService } from '../../contract/buttons.ts';
-import { redactText } from '../../http-client/redact-text.ts';
-import { REDACTED } from '../../http-client/redact-url.ts';
+import { redactText } from '../../go/http-client/redact-text.ts';
+import { REDACTED } from '../../go/http-client/redact-url.ts';
 import type { Notification, SendResult } from '../../notify/notifier.ts';
 import type { OutgoingCall } from '../calls/call-links.ts';
 import type { SendFunction } from '../http/http-notifier.ts';

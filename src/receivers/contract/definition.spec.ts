@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { finish } from '../../base/time-slices.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import { TemplateLibrary } from '../../templates/template-library.ts';
 import { DEFAULT_TEMPLATES, INTEGRATION_KINDS, RECEIVER_KINDS, RECEIVERS } from '../kinds.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { loadConfig } from '../../config/load.ts';
-import { readYaml } from '../../base/yaml/document.ts';
+import { readYaml } from '../../go/yaml/document.ts';
 import type { FlushedAlert } from '../../notify/notifier.ts';
 import { buildIntegrations } from '../registry.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';

@@ -1,7 +1,7 @@
 import type { SendResult } from '../../notify/notifier.ts';
 import { type Attempt, unrecognizedResponse } from './attempt.ts';
-import type { HttpResponse } from '../../http-client/http-sender.ts';
-import { parsedObject, textAt } from '../../http-client/reply.ts';
+import type { HttpResponse } from '../../go/http-client/http-sender.ts';
+import { parsedObject, textAt } from '../../go/http-client/reply.ts';
 import { failureOfReply, type ReplyErrors } from './reply-errors.ts';
 
 interface ReplyKeys {

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { Secret } from '../../base/secret.ts';
 import { accountOf, destinationsOf, templateFile } from './destination.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../go/http-client/config/schema.ts';
 import { aNotification } from '../testing/notifications.ts';
 import { plainTemplating } from '../testing/templating.ts';
 

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { Secret } from '../../base/secret.ts';
 import type { Destination, Notification } from '../../notify/notifier.ts';
-import type { ReadText } from '../../http-client/file-texts.ts';
-import type { HttpConfig } from '../../http-client/config/schema.ts';
+import type { ReadText } from '../../go/http-client/file-texts.ts';
+import type { HttpConfig } from '../../go/http-client/config/schema.ts';
 import type { Templating } from '../templating.ts';
 
 /** A destination before its templates are rendered. */

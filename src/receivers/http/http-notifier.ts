@@ -1,7 +1,7 @@
 import type { Destination, Notification, Notifier, SendResult } from '../../notify/notifier.ts';
 import type { ReceiverDeps } from '../deps.ts';
-import type { HttpSender } from '../../http-client/http-sender.ts';
-import type { HttpConfig } from '../../http-client/config/schema.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
+import type { HttpConfig } from '../../go/http-client/config/schema.ts';
 import { finalFailure } from './retry.ts';
 
 /**

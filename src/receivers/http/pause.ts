@@ -1,5 +1,5 @@
-import type { HttpResponse } from '../../http-client/http-sender.ts';
-import { objectAt, parsedObject } from '../../http-client/reply.ts';
+import type { HttpResponse } from '../../go/http-client/http-sender.ts';
+import { objectAt, parsedObject } from '../../go/http-client/reply.ts';
 
 /**
  * The longest pause without a rate-limit response. A longer time is usually that of a whole bucket or day, or the

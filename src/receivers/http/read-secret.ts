@@ -1,5 +1,5 @@
 import type { Secret } from '../../base/secret.ts';
-import type { ReadText } from '../../http-client/file-texts.ts';
+import type { ReadText } from '../../go/http-client/file-texts.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 
 /**

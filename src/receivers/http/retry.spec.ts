@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { HttpError } from '../../http-client/http-sender.ts';
+import { HttpError } from '../../go/http-client/http-sender.ts';
 import { finalFailure, resultOfError, resultOfStatus } from './retry.ts';
 
 describe('the outcome of an attempt', () => {

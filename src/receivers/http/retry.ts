@@ -1,6 +1,6 @@
 import { CodedError, summarizeError } from '../../base/errors.ts';
 import type { FailureReason, SendFailure, SendResult } from '../../notify/notifier.ts';
-import { ABORTED, HttpError, OVERDUE } from '../../http-client/http-sender.ts';
+import { ABORTED, HttpError, OVERDUE } from '../../go/http-client/http-sender.ts';
 
 /** Maximum characters of a response in an error message. */
 const DETAILS_LIMIT = 2048;

@@ -7,11 +7,11 @@ import { Corrector } from './corrector.ts';
 import { type DestinationParts, destinationsOf } from './destination.ts';
 import { readSecret } from './read-secret.ts';
 import { HttpNotifier, type SendFunction } from './http-notifier.ts';
-import { atMostOne } from '../../http-client/config/rules.ts';
-import type { HttpConfig } from '../../http-client/config/schema.ts';
+import { atMostOne } from '../../go/http-client/config/rules.ts';
+import type { HttpConfig } from '../../go/http-client/config/schema.ts';
 import { type GivenSettings, hasAny } from '../kind-schema.ts';
 import type { Texts } from '../templating.ts';
-import { withQuery } from '../../http-client/url-parts.ts';
+import { withQuery } from '../../go/http-client/url-parts.ts';
 
 /** A chat webhook's URL. Exactly one field is set. */
 export interface WebhookAddress {

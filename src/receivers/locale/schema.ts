@@ -1,6 +1,6 @@
 import { object, oneOf, optional, text, transform } from '../../base/schema/schema.ts';
 import type { Schema } from '../../base/schema/schema.ts';
-import { zoneProblem } from '../../base/zones/zones.ts';
+import { zoneProblem } from '../../go/zones/zones.ts';
 import type { ExtensionSection } from '../../config/extension-section.ts';
 import { type Language, LANGUAGES } from '../../templates/translations/translations.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../base/testing/properties.ts';
 import { goJson } from '../../base/encoding/go-json.ts';
 import { plainValue } from '../../base/schema/scalar.ts';
-import { readYaml } from '../../base/yaml/document.ts';
+import { readYaml } from '../../go/yaml/document.ts';
 import { renderData } from './rendered-data.ts';
 
 function render(value: unknown): string {

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { HttpClientModule } from '../../http-client/http-client.module.ts';
+import { HttpClientModule } from '../../go/http-client/http-client.module.ts';
 import { Relay } from './relay.ts';
 
 /** Forwards messages posted over HTTP to WeCom, without routing or grouping. */

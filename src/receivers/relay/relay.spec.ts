@@ -2,8 +2,8 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { loadConfig } from '../../config/load.ts';
-import type { HttpClients } from '../../http-client/http-clients.ts';
-import type { HttpRequest, HttpResponse, HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpClients } from '../../go/http-client/http-clients.ts';
+import type { HttpRequest, HttpResponse, HttpSender } from '../../go/http-client/http-sender.ts';
 import { readMessage } from './message.ts';
 import { Relay } from './relay.ts';
 

@@ -5,7 +5,7 @@ import {
   type KeysDocs,
   type SectionDocs,
 } from '../../base/schema/key-docs.ts';
-import { httpConfigDocs } from '../../http-client/config/schema.docs.ts';
+import { httpConfigDocs } from '../../go/http-client/config/schema.docs.ts';
 import { relaySchema } from './schema.ts';
 
 const applicationDocs: SectionDocs = {

@@ -3,9 +3,9 @@ import { nonEmptyText, list, object, secret, text, transform } from '../../base/
 import type { Fields, Report, Schema } from '../../base/schema/schema.ts';
 import { Secret } from '../../base/secret.ts';
 import type { ExtensionSection } from '../../config/extension-section.ts';
-import { httpConfig, joinHttpPaths } from '../../http-client/config/http-config-schema.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
-import { withSlash } from '../../http-client/url-parts.ts';
+import { httpConfig, joinHttpPaths } from '../../go/http-client/config/http-config-schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../go/http-client/config/schema.ts';
+import { withSlash } from '../../go/http-client/url-parts.ts';
 
 /** A WeCom application that sends messages to users. */
 export interface RelayApplication {

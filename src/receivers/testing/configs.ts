@@ -1,5 +1,5 @@
 import { RECEIVER_DEFAULTS, type ReceiverDefaults } from '../defaults-schema.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../go/http-client/config/schema.ts';
 import type { GivenSettings, KindSchema } from '../kind-schema.ts';
 
 /** Resolves parsed `settings`, keyed as in the YAML file, to a notifier configuration. */

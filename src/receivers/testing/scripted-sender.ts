@@ -3,7 +3,7 @@ import {
   type HttpRequest,
   type HttpResponse,
   type HttpSender,
-} from '../../http-client/http-sender.ts';
+} from '../../go/http-client/http-sender.ts';
 
 export interface RecordedRequest {
   readonly method: string;

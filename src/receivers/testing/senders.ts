@@ -2,11 +2,11 @@ import { isIP } from 'node:net';
 import { NodeRandom } from '../../base/node/node-random.ts';
 import { readTextFile, readTextFileSync } from '../../base/node/text-file.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
-import { createHttpSender, type HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import type { HttpRequest, HttpSender } from '../../http-client/http-sender.ts';
-import { IdleConnections } from '../../http-client/transport/idle-connections.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
+import { SecureContexts } from '../../go/tls/secure-contexts.ts';
+import { createHttpSender, type HttpSenderDeps } from '../../go/http-client/create-http-sender.ts';
+import type { HttpRequest, HttpSender } from '../../go/http-client/http-sender.ts';
+import { IdleConnections } from '../../go/http-client/transport/idle-connections.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../go/http-client/config/schema.ts';
 import { fixture } from './certificates.ts';
 
 /** Every host name is on loopback, and the system trusts only the intermediate CA of the test servers. */

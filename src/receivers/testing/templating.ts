@@ -1,7 +1,7 @@
 import { CodedError } from '../../base/errors.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import { TemplateLibrary } from '../../templates/template-library.ts';
 import { DEFAULT_TEMPLATES } from '../kinds.ts';

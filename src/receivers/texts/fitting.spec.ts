@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { TemplateLibrary } from '../../templates/template-library.ts';

@@ -3,7 +3,7 @@ import { Counter, Registry } from '@prometheus-io/client';
 import { messageOf } from '../../base/errors.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { UTC } from '../../base/zones/location.ts';
+import { UTC } from '../../go/zones/location.ts';
 import { asRendered } from '../http/corrector.ts';
 import { DEFAULT_TEMPLATES } from '../kinds.ts';
 import { mailTexts } from '../kinds/email/mail-texts.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from '@jest/globals';
 import { sleep } from '../../base/clock.ts';
-import { DnsError } from '../../base/dns/resolver.ts';
+import { DnsError } from '../../go/dns/resolver.ts';
 import { messageOf } from '../../base/errors.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { HostAddresses } from './host-addresses.ts';

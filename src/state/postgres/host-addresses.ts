@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import { abandonedLookup, DnsError, type Resolver } from '../../base/dns/resolver.ts';
+import { abandonedLookup, DnsError, type Resolver } from '../../go/dns/resolver.ts';
 import { orAborted, withTimeout } from '../../base/timeout.ts';
 
 /** The default timeout of a dead nameserver. */

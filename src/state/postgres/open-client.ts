@@ -1,7 +1,7 @@
 import type { ConnectionOptions } from 'node:tls';
 import pg from 'pg';
 import { messageOf } from '../../base/errors.ts';
-import type { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
+import type { SecureContexts } from '../../go/tls/secure-contexts.ts';
 import { enforceAuthPolicy } from './authentication.ts';
 import type { DatabaseAddress, DatabaseHost } from './database-url.ts';
 import { describeTlsError, tlsOptions } from './tls.ts';

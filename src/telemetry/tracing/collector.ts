@@ -1,11 +1,11 @@
 import type { AgentOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
-import { lookupWith } from '../../base/dns/resolver.ts';
-import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import { proxyRules } from '../../http-client/transport/proxy-rules.ts';
-import { connectRoute, type Route } from '../../http-client/transport/route.ts';
-import { DEFAULT_HTTP_CONFIG, DEFAULT_TLS } from '../../http-client/config/schema.ts';
-import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
+import { lookupWith } from '../../go/dns/resolver.ts';
+import type { HttpSenderDeps } from '../../go/http-client/create-http-sender.ts';
+import { proxyRules } from '../../go/http-client/transport/proxy-rules.ts';
+import { connectRoute, type Route } from '../../go/http-client/transport/route.ts';
+import { DEFAULT_HTTP_CONFIG, DEFAULT_TLS } from '../../go/http-client/config/schema.ts';
+import { readTlsNow, tlsOptions } from '../../go/http-client/transport/tls-material.ts';
 import type { TracingConfig } from './schema.ts';
 
 /** The resolvers of a gRPC target that mean plain `host:port`. The nameserver in `dns://NAMESERVER/` is ignored. */

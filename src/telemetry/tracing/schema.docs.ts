@@ -1,5 +1,5 @@
 import { parseExample, required, type SectionDocs } from '../../base/schema/key-docs.ts';
-import { headerDocs, tlsConfigDocs } from '../../http-client/config/schema.docs.ts';
+import { headerDocs, tlsConfigDocs } from '../../go/http-client/config/schema.docs.ts';
 import { tracingSchema } from './schema.ts';
 import { DEFAULT_TIMEOUT_MS } from './sdk.ts';
 

@@ -9,9 +9,9 @@ import {
   transform,
 } from '../../base/schema/schema.ts';
 import type { Schema } from '../../base/schema/schema.ts';
-import { headerMap } from '../../http-client/config/headers-schema.ts';
-import type { HttpHeader, TlsConfig } from '../../http-client/config/schema.ts';
-import { tlsConfig } from '../../http-client/config/tls-schema.ts';
+import { headerMap } from '../../go/http-client/config/headers-schema.ts';
+import type { HttpHeader, TlsConfig } from '../../go/http-client/config/schema.ts';
+import { tlsConfig } from '../../go/http-client/config/tls-schema.ts';
 
 /** The `tracing` section. Its file paths are relative to the working directory. */
 export interface TracingConfig {

@@ -1,4 +1,4 @@
-import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import { inSpan, type Tracer } from './tracer.ts';
 
 /** Creates a span per request and propagates the trace. Records only the host: URLs can be secret. */

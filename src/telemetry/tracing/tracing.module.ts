@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
 import { Logger } from '../../base/logger.ts';
 import { provide } from '../../base/provide.ts';
-import { HttpClientModule } from '../../http-client/http-client.module.ts';
-import { HttpClients } from '../../http-client/http-clients.ts';
+import { HttpClientModule } from '../../go/http-client/http-client.module.ts';
+import { HttpClients } from '../../go/http-client/http-clients.ts';
 import { createTracing } from './create-tracing.ts';
 import { Tracing } from './tracing.ts';
 

@@ -1,5 +1,5 @@
-import { fromBytes, toBytes } from '../engine/text/bytes.ts';
-import { goQuoted } from '../engine/text/quote.ts';
+import { fromBytes, toBytes } from '../../go/text-template/text/bytes.ts';
+import { goQuoted } from '../../go/text-template/text/quote.ts';
 import { functionError } from './function-error.ts';
 
 /** Go's `url.QueryUnescape`. Throws `template.function` with Go's message on an invalid escape. */

@@ -4,20 +4,28 @@ import { duration, DURATION } from '../values/duration-values.ts';
 import { joinTexts } from '../values/label-values.ts';
 import { timeOf } from '../values/time-values.ts';
 import type { TimeValues } from '../values/time-values.ts';
-import { sprint, sprintf } from '../engine/fmt/printf.ts';
-import { convertible, DEFAULT_LIMITS } from '../engine/limits.ts';
-import { func, meteredFunc, slow, variadicFunc } from '../engine/funcs.ts';
-import type { FuncMap } from '../engine/funcs.ts';
-import { ANY, BOOL, funcOf, INT64, mapOf, sliceOf, STRING } from '../engine/types.ts';
-import { GoArray, GoMap, GoSlice, Scalar, stringSlice, typeOf, unboxed } from '../engine/values.ts';
-import type { Value } from '../engine/values.ts';
-import { safe, SAFE_TYPES } from '../html/content.ts';
-import { encodeJson } from '../html/json.ts';
-import { formatTime } from '../time/format.ts';
-import { GoTime } from '../time/go-time.ts';
-import { UTC } from '../../base/zones/location.ts';
-import type { Zones } from '../../base/zones/zones.ts';
-import { parseTime } from '../time/parse.ts';
+import { sprint, sprintf } from '../../go/text-template/fmt/printf.ts';
+import { convertible, DEFAULT_LIMITS } from '../../go/text-template/limits.ts';
+import { func, meteredFunc, slow, variadicFunc } from '../../go/text-template/funcs.ts';
+import type { FuncMap } from '../../go/text-template/funcs.ts';
+import { ANY, BOOL, funcOf, INT64, mapOf, sliceOf, STRING } from '../../go/text-template/types.ts';
+import {
+  GoArray,
+  GoMap,
+  GoSlice,
+  Scalar,
+  stringSlice,
+  typeOf,
+  unboxed,
+} from '../../go/text-template/values.ts';
+import type { Value } from '../../go/text-template/values.ts';
+import { safe, SAFE_TYPES } from '../../go/html-template/content.ts';
+import { encodeJson } from '../../go/html-template/json.ts';
+import { formatTime } from '../../go/time/format.ts';
+import { GoTime } from '../../go/time/go-time.ts';
+import { UTC } from '../../go/zones/location.ts';
+import type { Zones } from '../../go/zones/zones.ts';
+import { parseTime } from '../../go/time/parse.ts';
 import { base64Decode, base64Encode, queryUnescape } from './convert.ts';
 import { emailFunctions } from './email-functions.ts';
 import { functionError } from './function-error.ts';

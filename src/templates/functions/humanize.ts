@@ -1,8 +1,8 @@
-import { parseFloat64 } from '../engine/parse/number.ts';
-import { goQuoted } from '../engine/text/quote.ts';
-import { Scalar, typeOf, unboxed } from '../engine/values.ts';
-import type { Value } from '../engine/values.ts';
-import { durationSeconds } from '../time/go-duration.ts';
+import { parseFloat64 } from '../../go/text-template/parse/number.ts';
+import { goQuoted } from '../../go/text-template/text/quote.ts';
+import { Scalar, typeOf, unboxed } from '../../go/text-template/values.ts';
+import type { Value } from '../../go/text-template/values.ts';
+import { durationSeconds } from '../../go/time/go-duration.ts';
 import { DURATION } from '../values/duration-values.ts';
 import { functionError } from './function-error.ts';
 

@@ -1,14 +1,14 @@
 import { messageOf } from '../../base/errors.ts';
-import { compileRe2 } from '../../labels/regexp/regexp.ts';
-import type { TextTest } from '../../labels/regexp/regexp.ts';
-import { regexpCost } from '../../labels/regexp/regexp-cost.ts';
-import { exceededPatternLimit } from '../../labels/regexp/regexp-limits.ts';
-import { compileReplacer } from '../../labels/regexp/regexp-replace.ts';
-import type { TextReplacer } from '../../labels/regexp/regexp-replace.ts';
-import { TemplateError } from '../engine/errors.ts';
-import { DEFAULT_LIMITS } from '../engine/limits.ts';
-import type { Charge } from '../engine/limits.ts';
-import { canBackquote, goQuoted } from '../engine/text/quote.ts';
+import { compileRe2 } from '../../go/regexp/regexp.ts';
+import type { TextTest } from '../../go/regexp/regexp.ts';
+import { regexpCost } from '../../go/regexp/regexp-cost.ts';
+import { exceededPatternLimit } from '../../go/regexp/regexp-limits.ts';
+import { compileReplacer } from '../../go/regexp/regexp-replace.ts';
+import type { TextReplacer } from '../../go/regexp/regexp-replace.ts';
+import { TemplateError } from '../../go/text-template/errors.ts';
+import { DEFAULT_LIMITS } from '../../go/text-template/limits.ts';
+import type { Charge } from '../../go/text-template/limits.ts';
+import { canBackquote, goQuoted } from '../../go/text-template/text/quote.ts';
 import { functionError } from './function-error.ts';
 
 /** Templates contain few patterns, but patterns built from labels must not accumulate. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { messageOf } from '../../base/errors.ts';
-import { toBytes } from '../engine/text/bytes.ts';
+import { toBytes } from '../../go/text-template/text/bytes.ts';
 import { base64Decode, base64Encode, queryUnescape } from './convert.ts';
 import { humanizeDuration } from './humanize.ts';
 import { titleCase, toLower, toUpper } from './letter-case.ts';

@@ -1,5 +1,5 @@
-import { formatTime } from '../time/format.ts';
-import type { GoTime } from '../time/go-time.ts';
+import { formatTime } from '../../go/time/format.ts';
+import type { GoTime } from '../../go/time/go-time.ts';
 
 /** All results are plain text. Arguments such as names, times and durations are already formatted. */
 export const EN = {

@@ -1,7 +1,7 @@
 import { isExpired, lastReceiptIfExpired } from '../../alerts/expiry.ts';
 import type { NotifiedAlert } from '../../alerts/urgency.ts';
-import type { Zones } from '../../base/zones/zones.ts';
-import { GoTime } from '../time/go-time.ts';
+import type { Zones } from '../../go/zones/zones.ts';
+import { GoTime } from '../../go/time/go-time.ts';
 import { type Language, translationOf } from './translations.ts';
 
 interface Locale {

@@ -1,5 +1,5 @@
-import { formatTime } from '../time/format.ts';
-import type { GoTime } from '../time/go-time.ts';
+import { formatTime } from '../../go/time/format.ts';
+import type { GoTime } from '../../go/time/go-time.ts';
 import type { Translation } from './en.ts';
 
 /** Simplified Chinese, with the terms of the web UI. */

@@ -1,6 +1,6 @@
-import { named, sliceOf } from '../engine/types.ts';
-import type { Method, SliceType, StructType } from '../engine/types.ts';
-import { GoSlice, GoStruct, PartialSlice, type Value } from '../engine/values.ts';
+import { named, sliceOf } from '../../go/text-template/types.ts';
+import type { Method, SliceType, StructType } from '../../go/text-template/types.ts';
+import { GoSlice, GoStruct, PartialSlice, type Value } from '../../go/text-template/values.ts';
 
 type Items = readonly Value[];
 

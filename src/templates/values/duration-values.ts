@@ -1,9 +1,9 @@
 import { formatGoDurationNs } from '../../base/duration.ts';
-import { FLOAT64, INT64, named, STRING } from '../engine/types.ts';
-import type { Method, ScalarType } from '../engine/types.ts';
-import { Scalar } from '../engine/values.ts';
-import type { Value } from '../engine/values.ts';
-import { monthName, weekdayName } from '../time/format.ts';
+import { FLOAT64, INT64, named, STRING } from '../../go/text-template/types.ts';
+import type { Method, ScalarType } from '../../go/text-template/types.ts';
+import { Scalar } from '../../go/text-template/values.ts';
+import type { Value } from '../../go/text-template/values.ts';
+import { monthName, weekdayName } from '../../go/time/format.ts';
 import {
   absDuration,
   durationHours,
@@ -13,7 +13,7 @@ import {
   durationSeconds,
   roundDuration,
   truncateDuration,
-} from '../time/go-duration.ts';
+} from '../../go/time/go-duration.ts';
 
 /** Go's `time.Duration`: nanoseconds. */
 export const DURATION: ScalarType = named('time.Duration', INT64, (self) => ({

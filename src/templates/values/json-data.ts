@@ -1,7 +1,7 @@
 import { CodedError, messageOf } from '../../base/errors.ts';
-import { GoTime } from '../time/go-time.ts';
-import type { Location } from '../../base/zones/location.ts';
-import { parseTime } from '../time/parse.ts';
+import { GoTime } from '../../go/time/go-time.ts';
+import type { Location } from '../../go/zones/location.ts';
+import { parseTime } from '../../go/time/parse.ts';
 import type { PlainAlert, PlainData, PlainLabels } from './notification-data.ts';
 
 /**

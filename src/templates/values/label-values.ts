@@ -1,11 +1,11 @@
 import { compareBytewise } from '../../base/compare.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { DEFAULT_LIMITS } from '../engine/limits.ts';
-import { mapOf, named, sliceOf, STRING, structOf } from '../engine/types.ts';
-import type { MapType, Method, SliceType, StructType } from '../engine/types.ts';
-import { concatStrings } from '../engine/text/bytes.ts';
-import { GoMap, GoSlice, GoStruct, stringMap, stringSlice } from '../engine/values.ts';
-import type { Value } from '../engine/values.ts';
+import { DEFAULT_LIMITS } from '../../go/text-template/limits.ts';
+import { mapOf, named, sliceOf, STRING, structOf } from '../../go/text-template/types.ts';
+import type { MapType, Method, SliceType, StructType } from '../../go/text-template/types.ts';
+import { concatStrings } from '../../go/text-template/text/bytes.ts';
+import { GoMap, GoSlice, GoStruct, stringMap, stringSlice } from '../../go/text-template/values.ts';
+import type { Value } from '../../go/text-template/values.ts';
 
 /** `template.Strings`: the result of `Names` and `Values`. */
 const STRINGS: SliceType = named('template.Strings', sliceOf(STRING), () => ({

@@ -1,7 +1,7 @@
 import { expect, it, jest } from '@jest/globals';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
-import { UTC } from '../../base/zones/location.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { alertCountOf, DataBuilder } from './notification-data.ts';
 import { TimeValues } from './time-values.ts';

@@ -1,14 +1,23 @@
-import { BOOL, INT, INT64, named, pointerTo, STRING, structOf, UINT64 } from '../engine/types.ts';
-import type { Method, PointerType, StructType } from '../engine/types.ts';
-import { GoPointer, GoStruct, Scalar } from '../engine/values.ts';
-import type { Value } from '../engine/values.ts';
+import {
+  BOOL,
+  INT,
+  INT64,
+  named,
+  pointerTo,
+  STRING,
+  structOf,
+  UINT64,
+} from '../../go/text-template/types.ts';
+import type { Method, PointerType, StructType } from '../../go/text-template/types.ts';
+import { GoPointer, GoStruct, Scalar } from '../../go/text-template/values.ts';
+import type { Value } from '../../go/text-template/values.ts';
 import { functionError } from '../functions/function-error.ts';
-import { formatTime, timeJsonProblem, timeString } from '../time/format.ts';
-import { GoTime } from '../time/go-time.ts';
-import { RFC3339_NANO } from '../time/layout.ts';
-import { UTC } from '../../base/zones/location.ts';
-import type { Location } from '../../base/zones/location.ts';
-import type { Zones } from '../../base/zones/zones.ts';
+import { formatTime, timeJsonProblem, timeString } from '../../go/time/format.ts';
+import { GoTime } from '../../go/time/go-time.ts';
+import { RFC3339_NANO } from '../../go/time/layout.ts';
+import { UTC } from '../../go/zones/location.ts';
+import type { Location } from '../../go/zones/location.ts';
+import type { Zones } from '../../go/zones/zones.ts';
 import { duration, DURATION, int64, MONTH, WEEKDAY, wholeNumber } from './duration-values.ts';
 
 /** A `time.Time` for templates. */

@@ -1,5 +1,5 @@
 import { formatError, messageOf } from '../../base/errors.ts';
-import { compileRe2 } from '../../labels/regexp/regexp.ts';
+import { compileRe2 } from '../../go/regexp/regexp.ts';
 import { defineCommand, UsageError } from '../../cli/command.ts';
 import type { TestResult } from './runner.ts';
 import { FEATURES_FLAG, parseFeaturesFlag } from '../../cli/features-flag.ts';

@@ -2,7 +2,7 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
 import { type Issue, readTree } from '../../base/schema/schema.ts';
-import { readYaml } from '../../base/yaml/document.ts';
+import { readYaml } from '../../go/yaml/document.ts';
 import type { TestFileRequest } from './runner.ts';
 import type { Config } from '../../config/config.ts';
 import { readExtensions } from '../../config/extension-files/read.ts';

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { nearest } from '../../base/nearest.ts';
-import { machineZone } from '../../base/node/machine-zone.ts';
+import { machineZone } from '../../go/zones/machine-zone.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import type { Config } from '../../config/config.ts';
 import { originOf } from '../../config/extension-files/origins.ts';
 import { readExtensions } from '../../config/extension-files/read.ts';

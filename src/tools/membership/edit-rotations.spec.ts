@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { UTC } from '../../base/zones/location.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { UTC } from '../../go/zones/location.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import { loadConfig } from '../../config/load.ts';
 import { planMembership } from './plan/membership-plan.ts';
 import { Schedule } from '../../on-call/schedules/schedule.ts';

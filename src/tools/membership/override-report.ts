@@ -1,9 +1,9 @@
 // Who is on call during the overrides that a join or leave affects, computed with the roster that the server uses.
 import stringWidth from 'string-width';
 import { DAY_MS } from '../../base/duration.ts';
-import { machineZone } from '../../base/node/machine-zone.ts';
+import { machineZone } from '../../go/zones/machine-zone.ts';
 import { finish } from '../../base/time-slices.ts';
-import { Zones } from '../../base/zones/zones.ts';
+import { Zones } from '../../go/zones/zones.ts';
 import type { OverrideView, ScheduleView } from '../../contract/schedules.ts';
 import { absencesOf, inheritedAbsences } from '../../on-call/schedules/absences.ts';
 import { dutyChanges, overlappingPairs } from '../../on-call/schedules/duty-changes.ts';

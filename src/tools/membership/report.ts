@@ -2,7 +2,7 @@
 import stringWidth from 'string-width';
 import { formatPromDuration } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
-import { localTimeOf } from '../../base/zones/local-time.ts';
+import { localTimeOf } from '../../go/zones/local-time.ts';
 import type { Config } from '../../config/config.ts';
 import type { ChainChange, MembershipChange, Overlap } from './plan/membership-plan.ts';
 import type { RotationChain } from './plan/rotation-chain.ts';

@@ -1,5 +1,5 @@
 import { formatError, messageOf } from '../../base/errors.ts';
-import { databaseZone } from '../../base/zones/zones.ts';
+import { databaseZone } from '../../go/zones/zones.ts';
 import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../contract/review-options.ts';
 import { Calendar } from '../../history/review/calendar.ts';
 import {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { messageOf } from '../../../src/base/errors.ts';
 import { ManualClock } from '../../../src/base/testing/manual-clock.ts';
-import { UTC } from '../../../src/base/zones/location.ts';
+import { UTC } from '../../../src/go/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../../src/receivers/kinds.ts';
 import type { TemplateSource } from '../../../src/templates/template-files.ts';
 import { TemplateLibrary } from '../../../src/templates/template-library.ts';

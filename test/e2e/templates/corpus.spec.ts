@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, jest } from '@jest/globals';
 import { ManualClock } from '../../../src/base/testing/manual-clock.ts';
-import { UTC } from '../../../src/base/zones/location.ts';
+import { UTC } from '../../../src/go/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../../src/receivers/kinds.ts';
 import { TemplateLibrary } from '../../../src/templates/template-library.ts';
 import { amtoolProgram } from '../amtool.ts';

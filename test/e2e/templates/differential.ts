@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { messageOf } from '../../../src/base/errors.ts';
 import { ManualClock } from '../../../src/base/testing/manual-clock.ts';
-import { UTC } from '../../../src/base/zones/location.ts';
+import { UTC } from '../../../src/go/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../../src/receivers/kinds.ts';
 import { TemplateLibrary } from '../../../src/templates/template-library.ts';
 import { type Generated, Grammar } from './grammar.ts';

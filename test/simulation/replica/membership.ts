@@ -5,7 +5,7 @@ import { Cluster } from '../../../src/cluster/cluster.ts';
 import { ClusterMetrics } from '../../../src/cluster/cluster.metrics.ts';
 import { Memberlist } from '../../../src/cluster/gossip/memberlist.ts';
 import { OWN_META } from '../../../src/cluster/membership.ts';
-import type { Transport } from '../../../src/cluster/gossip/transport/transport.ts';
+import type { Transport } from '../../../src/go/memberlist/transport/transport.ts';
 import type { Registry } from '@prometheus-io/client';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { Settings } from '../plan/plan.ts';

@@ -1,8 +1,8 @@
 import type { AlertHash } from '../../../src/labels/alert-hash.ts';
 import type { LoadedConfig } from '../../../src/config/config-source.ts';
 import type { HistoryStore } from '../../../src/history/history-store.ts';
-import type { MemoryNetwork } from '../../../src/cluster/gossip/transport/testing/memory-network.ts';
-import type { Transport } from '../../../src/cluster/gossip/transport/transport.ts';
+import type { MemoryNetwork } from '../../../src/go/memberlist/transport/testing/memory-network.ts';
+import type { Transport } from '../../../src/go/memberlist/transport/transport.ts';
 import { MachineClock } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';

@@ -1,4 +1,4 @@
-import type { LinkConditions } from '../../../src/cluster/gossip/transport/testing/memory-network.ts';
+import type { LinkConditions } from '../../../src/go/memberlist/transport/testing/memory-network.ts';
 import type { MemoryDatabase } from '../../../src/state/shared/testing/memory-database.ts';
 import type { Schedule } from '../engine/schedule.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';

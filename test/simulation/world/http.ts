@@ -1,4 +1,4 @@
-import type { LinkConditions } from '../../../src/cluster/gossip/transport/testing/memory-network.ts';
+import type { LinkConditions } from '../../../src/go/memberlist/transport/testing/memory-network.ts';
 import { BATCH_TIMEOUT_MS } from '../../../src/cluster/link/replica-link.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';

@@ -1,12 +1,12 @@
 import type {
   MemoryNetwork,
   LinkConditions,
-} from '../../../src/cluster/gossip/transport/testing/memory-network.ts';
+} from '../../../src/go/memberlist/transport/testing/memory-network.ts';
 import type {
   Transport,
   TransportHandler,
-} from '../../../src/cluster/gossip/transport/transport.ts';
-import type { StreamMessage } from '../../../src/cluster/gossip/wire/messages.ts';
+} from '../../../src/go/memberlist/transport/transport.ts';
+import type { StreamMessage } from '../../../src/go/memberlist/wire/messages.ts';
 import type { Endpoint } from '../../../src/base/endpoint.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Fault } from './faults.ts';

@@ -1,4 +1,4 @@
-import type { HttpRequest, HttpResponse, HttpSender } from '../../../http-client/http-sender.ts';
+import type { HttpRequest, HttpResponse, HttpSender } from '../../../go/http-client/http-sender.ts';
 
 export const ISSUER = 'https://id.example.org/tocsin';
 

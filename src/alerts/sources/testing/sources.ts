@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { finish } from '../../../base/time-slices.ts';
-import { UTC } from '../../../base/zones/location.ts';
+import { UTC } from '../../../go/zones/location.ts';
 import { buildSources } from '../../../config/build-sources.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { isUtf8LabelName } from '../../../labels/label-name.ts';

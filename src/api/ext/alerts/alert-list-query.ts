@@ -2,8 +2,8 @@ import * as z from 'zod/mini';
 import { messageOf } from '../../../base/errors.ts';
 import type { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import type { Matcher } from '../../../labels/matchers/matcher.ts';
-import { compileAnchored } from '../../../labels/regexp/regexp.ts';
-import { exceededPatternLimit } from '../../../labels/regexp/regexp-limits.ts';
+import { compileAnchored } from '../../../go/regexp/regexp.ts';
+import { exceededPatternLimit } from '../../../go/regexp/regexp-limits.ts';
 import { ALERT_STATES, type AlertState } from '../../../contract/alert-view.ts';
 import { invalid, parseFilter, rejectIfExceeded } from '../common/errors.ts';
 import {

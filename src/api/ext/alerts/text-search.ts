@@ -1,5 +1,5 @@
 import type { Alert } from '../../../alerts/alert.ts';
-import { textPattern } from '../../../labels/regexp/text-pattern.ts';
+import { textPattern } from '../../../go/regexp/text-pattern.ts';
 
 /** Selects alerts whose label or annotation values contain all of the texts, ignoring case. */
 export function textFilter(texts: readonly string[]): (alert: Alert) => boolean {

@@ -1,7 +1,7 @@
 // Schemas of query parameters. Each is a pipe from the raw values of a parameter to its documented type.
 import * as z from 'zod/mini';
 import { parseTimestamp } from '../../../base/time/timestamp.ts';
-import { zoneProblem } from '../../../base/zones/zones.ts';
+import { zoneProblem } from '../../../go/zones/zones.ts';
 import { described } from '../../../contract/schema.ts';
 
 const MAX_VALUES = 200;

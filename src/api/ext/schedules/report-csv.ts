@@ -1,8 +1,8 @@
 import { HOUR_MS } from '../../../base/duration.ts';
 import { csvHeader, csvRow, csvTime } from '../../../base/encoding/csv.ts';
 import { toTimestamp } from '../../../base/time/time-format.ts';
-import { localTimeOf } from '../../../base/zones/local-time.ts';
-import { databaseZone } from '../../../base/zones/zones.ts';
+import { localTimeOf } from '../../../go/zones/local-time.ts';
+import { databaseZone } from '../../../go/zones/zones.ts';
 import type { OnCallReport, OnCallReportRow } from '../../../contract/on-call-report.ts';
 
 const TYPES = ['working', 'night', 'weekend'] as const;

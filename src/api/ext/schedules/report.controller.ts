@@ -3,7 +3,7 @@ import type { FastifyReply } from 'fastify';
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../../base/duration.ts';
 import { cancelable, TimeSlices } from '../../../base/time-slices.ts';
-import { databaseZone } from '../../../base/zones/zones.ts';
+import { databaseZone } from '../../../go/zones/zones.ts';
 import { type OnCallReport, onCallReportSchema } from '../../../contract/on-call-report.ts';
 import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../../contract/review-options.ts';
 import { dutyReport, type ReportQuery } from '../../../explain/on-call/duty-report.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { DAY_MS } from '../../../base/duration.ts';
 import { finish } from '../../../base/time-slices.ts';
-import { UTC } from '../../../base/zones/location.ts';
-import { Zones } from '../../../base/zones/zones.ts';
+import { UTC } from '../../../go/zones/location.ts';
+import { Zones } from '../../../go/zones/zones.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { Roster } from '../../../on-call/schedules/roster.ts';
 import { scheduleState, shiftViews } from './schedule-views.ts';

@@ -9,7 +9,10 @@ import { ClusterMetrics } from '../../cluster.metrics.ts';
 import { Replicas } from '../../database/replicas.ts';
 import { Memberlist } from '../../gossip/memberlist.ts';
 import { type ClusterDelegate, type Membership, OWN_META } from '../../membership.ts';
-import { MemoryNetwork, PERFECT_LINK } from '../../gossip/transport/testing/memory-network.ts';
+import {
+  MemoryNetwork,
+  PERFECT_LINK,
+} from '../../../go/memberlist/transport/testing/memory-network.ts';
 import type { LinkKeys } from '../credentials.ts';
 
 export const TRANSPORTS = ['gossip', 'database'] as const;

@@ -1,6 +1,6 @@
 import { DAY_MS } from '../../../base/duration.ts';
-import { localTimeOf } from '../../../base/zones/local-time.ts';
-import type { Location } from '../../../base/zones/location.ts';
+import { localTimeOf } from '../../../go/zones/local-time.ts';
+import type { Location } from '../../../go/zones/location.ts';
 import type { Override } from '../../schedules/override-kind.ts';
 import { type Coverage, LOOKBACK_MS, type Roster } from '../../schedules/roster.ts';
 import type { Period } from '../../schedules/rotation.ts';

@@ -1,4 +1,4 @@
-import { GoTime } from '../../../templates/time/go-time.ts';
+import { GoTime } from '../../../go/time/go-time.ts';
 import { translationOf } from '../../../templates/translations/translations.ts';
 import type { OpenNotice } from './shift-notices.ts';
 

@@ -3,9 +3,9 @@ import { Corrector } from '../../http/corrector.ts';
 import { DINGTALK_REPLIES } from '../../http/robot-replies.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import { isConfigured } from '../../../http-client/config/secret-source.ts';
+import { isConfigured } from '../../../go/http-client/config/secret-source.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { extendUrl } from '../../../http-client/url-parts.ts';
+import { extendUrl } from '../../../go/http-client/url-parts.ts';
 import { dingtalkMessage, dingtalkSignature } from './payload.ts';
 import type { DingtalkConfig } from './schema.ts';
 

@@ -8,7 +8,7 @@ import {
   secret,
   text,
 } from '../../../base/schema/schema.ts';
-import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
+import { atMostOne, countGiven } from '../../../go/http-client/config/rules.ts';
 import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 /** Exactly one of `accessToken` and `webhookUrl` is set. */

@@ -1,14 +1,14 @@
 import { messageOf } from '../../../base/errors.ts';
-import type { SecureContexts } from '../../../base/node/tls/secure-contexts.ts';
-import type { Credentials } from '../../../http-client/auth/credentials.ts';
-import { FileTexts } from '../../../http-client/file-texts.ts';
-import type { OAuth2 } from '../../../http-client/config/schema.ts';
+import type { SecureContexts } from '../../../go/tls/secure-contexts.ts';
+import type { Credentials } from '../../../go/http-client/auth/credentials.ts';
+import { FileTexts } from '../../../go/http-client/file-texts.ts';
+import type { OAuth2 } from '../../../go/http-client/config/schema.ts';
 import {
   readTls,
   type TlsOptions,
   tlsOptions,
   type TlsTexts,
-} from '../../../http-client/transport/tls-material.ts';
+} from '../../../go/http-client/transport/tls-material.ts';
 import { LOW_PRIORITY, type Release } from './connection-semaphore.ts';
 import { fingerprint } from './fingerprint.ts';
 import { Logins } from './logins.ts';

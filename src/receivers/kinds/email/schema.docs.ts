@@ -1,5 +1,5 @@
 import { required, template, withFile, type SectionDocs } from '../../../base/schema/key-docs.ts';
-import { tlsConfigDocs } from '../../../http-client/config/schema.docs.ts';
+import { tlsConfigDocs } from '../../../go/http-client/config/schema.docs.ts';
 import { inherited, integrationDocs, resolveEmptyEntry } from '../../integration.docs.ts';
 import { emailSchema } from './schema.ts';
 

@@ -11,9 +11,9 @@ import {
 } from '../../../base/schema/schema.ts';
 import type { Fields, Report } from '../../../base/schema/schema.ts';
 import type { ReceiverDefaults } from '../../defaults-schema.ts';
-import { canonicalHeader } from '../../../http-client/config/headers-schema.ts';
-import { DEFAULT_TLS } from '../../../http-client/config/schema.ts';
-import { tlsConfig } from '../../../http-client/config/tls-schema.ts';
+import { canonicalHeader } from '../../../go/http-client/config/headers-schema.ts';
+import { DEFAULT_TLS } from '../../../go/http-client/config/schema.ts';
+import { tlsConfig } from '../../../go/http-client/config/tls-schema.ts';
 import { type GivenSettings, hasAny, kindSchema } from '../../kind-schema.ts';
 import type { SmtpAuth, SmtpConfig } from './smtp-sender.ts';
 

@@ -1,7 +1,7 @@
 import type SMTPConnection from 'nodemailer/lib/smtp-connection';
 import { messageOf, stackOf, withStack } from '../../../base/errors.ts';
-import { redactText } from '../../../http-client/redact-text.ts';
-import { REDACTED, redactAckLinks } from '../../../http-client/redact-url.ts';
+import { redactText } from '../../../go/http-client/redact-text.ts';
+import { REDACTED, redactAckLinks } from '../../../go/http-client/redact-url.ts';
 import { type Rejection, SmtpError } from './smtp-sender.ts';
 
 type NodemailerError = SMTPConnection.SMTPError;

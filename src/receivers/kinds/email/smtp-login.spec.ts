@@ -5,7 +5,7 @@ import {
   DEFAULT_HTTP_CONFIG,
   type OAuth2,
   type TlsConfig,
-} from '../../../http-client/config/schema.ts';
+} from '../../../go/http-client/config/schema.ts';
 import { fixture, fixturePath } from '../../testing/certificates.ts';
 import { type SmtpOptions, type SmtpServer, startSmtpServer } from '../../testing/smtp-server.ts';
 import { startServer } from '../../testing/test-server.ts';

@@ -1,6 +1,6 @@
 import type SMTPConnection from 'nodemailer/lib/smtp-connection';
 import { messageOf } from '../../../base/errors.ts';
-import type { ReadText } from '../../../http-client/file-texts.ts';
+import type { ReadText } from '../../../go/http-client/file-texts.ts';
 import type { SmtpAuth } from './smtp-sender.ts';
 
 type AuthHandler = SMTPConnection.CustomAuthenticationHandlers[string];

@@ -1,6 +1,6 @@
 import { CodedError } from '../../../base/errors.ts';
 import type { Secret } from '../../../base/secret.ts';
-import type { OAuth2, TlsConfig } from '../../../http-client/config/schema.ts';
+import type { OAuth2, TlsConfig } from '../../../go/http-client/config/schema.ts';
 
 /** SMTP credentials. The password and secret are set inline or in a file that is read at every login. */
 export interface SmtpAuth {

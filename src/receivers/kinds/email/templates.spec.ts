@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
-import { UTC } from '../../../base/zones/location.ts';
+import { UTC } from '../../../go/zones/location.ts';
 import { LabelSet } from '../../../labels/label-set.ts';
 import { parseMatchersUtf8 } from '../../../labels/matchers/matcher-utf8.ts';
 import { Pairs } from '../../../labels/pairs.ts';

@@ -1,4 +1,4 @@
-import type { OAuth2 } from '../../../http-client/config/schema.ts';
+import type { OAuth2 } from '../../../go/http-client/config/schema.ts';
 import type { IntegrationConfig, ReceiverConfig } from '../../schema.ts';
 
 /** Applies `smtp_oauth2` to email integrations that have no password of their own. */

@@ -1,6 +1,6 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { nonEmptyText, oneOf, optional, secret, text } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { needsWebhookUrl } from '../../http/webhook-url.ts';
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { object, readTree } from '../../../base/schema/schema.ts';
 import { Secret } from '../../../base/secret.ts';
 import { stub } from '../../../base/testing/stub.ts';
-import { readYaml } from '../../../base/yaml/document.ts';
-import type { HttpSender } from '../../../http-client/http-sender.ts';
+import { readYaml } from '../../../go/yaml/document.ts';
+import type { HttpSender } from '../../../go/http-client/http-sender.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type {
   FlushedAlert,

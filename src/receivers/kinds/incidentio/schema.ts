@@ -2,8 +2,8 @@ import { compact } from '../../../base/compact.ts';
 import { goDuration, url } from '../../../base/schema/formats.ts';
 import { nonEmptyText, integer, map, secret, text } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 export type IncidentioConfig = ResolvedConfig<typeof incidentioSchema>;

@@ -2,7 +2,7 @@ import type { NotificationWarning } from '../../../contract/history.ts';
 import type { ReceiverData, SendResult } from '../../../notify/notifier.ts';
 import { attempt, type Attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
-import type { HttpSender } from '../../../http-client/http-sender.ts';
+import type { HttpSender } from '../../../go/http-client/http-sender.ts';
 import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import {
@@ -11,7 +11,7 @@ import {
   parsedObject,
   type Reply,
   textAt,
-} from '../../../http-client/reply.ts';
+} from '../../../go/http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { withWarnings } from '../../http/with-warnings.ts';
 import { statusOf } from '../../payload/status.ts';

@@ -1,6 +1,6 @@
 import { type GoJson, goJson, RawJson } from '../../../base/encoding/go-json.ts';
 import { compareBytewise } from '../../../base/compare.ts';
-import { objectsAt, parsedObject } from '../../../http-client/reply.ts';
+import { objectsAt, parsedObject } from '../../../go/http-client/reply.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import type { Correct } from '../../http/corrector.ts';
 import { withinCharacters } from '../../payload/fits.ts';

@@ -9,7 +9,7 @@ import {
   text,
   transform,
 } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { type GivenSettings, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 const fieldShape = () => ({

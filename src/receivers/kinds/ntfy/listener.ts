@@ -1,6 +1,6 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { Clock, Timer } from '../../../base/clock.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { translationOf } from '../../../templates/translations/translations.ts';
 import { CLOSED } from '../../buttons/listener.ts';
@@ -8,7 +8,7 @@ import type { ButtonListener, ListenerSession, PressReply } from '../../buttons/
 import { ReplyLimit } from '../../buttons/reply-limit.ts';
 import type { NtfyButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
-import { parsedObject, textAt } from '../../../http-client/reply.ts';
+import { parsedObject, textAt } from '../../../go/http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { buttonAction } from './payload.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../../go/http-client/config/schema.ts';
 import { configOf } from '../../testing/configs.ts';
 import { aNotification } from '../../testing/notifications.ts';
 import { receiverDeps } from '../../testing/samples.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../../go/http-client/config/schema.ts';
 import type { GivenSettings } from '../../kind-schema.ts';
 import { configOf } from '../../testing/configs.ts';
 import { ntfySchema } from './schema.ts';

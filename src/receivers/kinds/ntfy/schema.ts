@@ -1,8 +1,8 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { list, nonEmptyText, type Report, secret, text } from '../../../base/schema/schema.ts';
-import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
-import type { SecretSource } from '../../../http-client/config/secret-source.ts';
+import { atMostOne, countGiven } from '../../../go/http-client/config/rules.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
+import type { SecretSource } from '../../../go/http-client/config/secret-source.ts';
 import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { parsePriority } from './priority.ts';
 import { INVALID_TOPIC, isValidTopic, TOPIC_IN_URL, withoutTopic } from './topic.ts';

@@ -9,7 +9,7 @@ import { statusOf } from '../../payload/status.ts';
 import { unlessEmpty, unlessEssential, unlessNone } from '../../payload/unless-empty.ts';
 import { isBlank, nonBlank, type Texts, unlessItFails } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
-import { extendUrl } from '../../../http-client/url-parts.ts';
+import { extendUrl } from '../../../go/http-client/url-parts.ts';
 import type { OpsgenieConfig, OpsgenieResponder } from './schema.ts';
 
 /**

@@ -9,10 +9,10 @@ import {
   text,
   transform,
 } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { filledTexts, sortedKeys } from '../../sorted-keys.ts';
-import { withSlash } from '../../../http-client/url-parts.ts';
+import { withSlash } from '../../../go/http-client/url-parts.ts';
 
 export type OpsgenieConfig = ResolvedConfig<typeof opsgenieSchema>;
 

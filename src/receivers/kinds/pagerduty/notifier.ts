@@ -1,12 +1,12 @@
 import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import type { HttpResponse } from '../../../http-client/http-sender.ts';
+import type { HttpResponse } from '../../../go/http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { type BuildRequest, Corrector } from '../../http/corrector.ts';
-import { listAt, parsedObject, textAt } from '../../../http-client/reply.ts';
+import { listAt, parsedObject, textAt } from '../../../go/http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
-import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
+import { withIntegrationTimeout } from '../../../go/http-client/integration-timeout.ts';
 import { type PagerdutyEvent, pagerdutyEvent } from './payload.ts';
 import type { PagerdutyConfig } from './schema.ts';
 

@@ -8,7 +8,7 @@ import {
   secret,
   text,
 } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { filledTexts, sortedKeys } from '../../sorted-keys.ts';
 

@@ -4,7 +4,7 @@ import { statusOf } from '../../payload/status.ts';
 import { attributesOf, detailsOf } from '../../payload/unless-empty.ts';
 import type { Texts } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
-import { goQuery } from '../../../http-client/url-parts.ts';
+import { goQuery } from '../../../go/http-client/url-parts.ts';
 import { CHAT_HTML, PLAIN_TEXT } from '../../texts/markup.ts';
 import type { PushoverConfig } from './schema.ts';
 

@@ -1,7 +1,7 @@
 import { formatGoDuration, MINUTE_MS } from '../../../base/duration.ts';
 import { goDurationText } from '../../../base/schema/formats.ts';
 import { bool, nonEmptyText, secret, text } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 export type PushoverConfig = ResolvedConfig<typeof pushoverSchema>;

@@ -3,10 +3,10 @@ import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import type { HttpResponse } from '../../../http-client/http-sender.ts';
+import type { HttpResponse } from '../../../go/http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { parsedObject, textAt, valueAt } from '../../../http-client/reply.ts';
-import { extendUrl, withSlash } from '../../../http-client/url-parts.ts';
+import { parsedObject, textAt, valueAt } from '../../../go/http-client/reply.ts';
+import { extendUrl, withSlash } from '../../../go/http-client/url-parts.ts';
 import { type RocketchatMessage, rocketchatPayload } from './payload.ts';
 import type { RocketchatConfig } from './schema.ts';
 

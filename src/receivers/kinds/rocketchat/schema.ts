@@ -8,7 +8,7 @@ import {
   secretText,
   text,
 } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { type GivenSettings, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 // Alertmanager's structs have no YAML tags here, so the keys are the lowercased field names.

@@ -1,14 +1,14 @@
 import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import { loadLazyModule } from '../../../base/node/lazy-module.ts';
-import { openSocket } from '../../../http-client/transport/open-socket.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { openSocket } from '../../../go/http-client/transport/open-socket.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { isForChannel, type Press, type PressReply } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession } from '../../buttons/listener.ts';
 import type { ChatButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import { objectAt, objectsAt, type Reply, textAt } from '../../../http-client/reply.ts';
+import { objectAt, objectsAt, type Reply, textAt } from '../../../go/http-client/reply.ts';
 import { SLACK_MARKUP } from './markup.ts';
 import { BUTTON_ACTION_ID, buttonAttachment } from './payload.ts';
 import type * as SocketMode from './socket-mode.ts';

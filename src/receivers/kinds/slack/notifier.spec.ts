@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import type { Notification, Notifier, ReceiverData, SendResult } from '../../../notify/notifier.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../../go/http-client/config/schema.ts';
 import type { GivenSettings } from '../../kind-schema.ts';
 import { uniformTexts } from '../../templating.ts';
 import { configOf } from '../../testing/configs.ts';

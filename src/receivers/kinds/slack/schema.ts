@@ -12,8 +12,8 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import { Secret } from '../../../base/secret.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
 import {
   type GivenSettings,
   hasAny,

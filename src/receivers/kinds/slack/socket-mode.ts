@@ -6,11 +6,11 @@ import { Agent } from 'undici';
 import type { Clock } from '../../../base/clock.ts';
 import { messageOf, stackOf } from '../../../base/errors.ts';
 import { orAborted, withTimeout } from '../../../base/timeout.ts';
-import { redactText } from '../../../http-client/redact-text.ts';
-import { REDACTED } from '../../../http-client/redact-url.ts';
+import { redactText } from '../../../go/http-client/redact-text.ts';
+import { REDACTED } from '../../../go/http-client/redact-url.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED } from '../../buttons/listener.ts';
-import type { Reply } from '../../../http-client/reply.ts';
+import type { Reply } from '../../../go/http-client/reply.ts';
 
 /** For `apps.connections.open`, the WebSocket handshake and Slack's `hello` together. */
 const CONNECT_TIMEOUT_MS = 30_000;

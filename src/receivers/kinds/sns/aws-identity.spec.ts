@@ -7,7 +7,7 @@ import { MINUTE_MS } from '../../../base/duration.ts';
 import { Secret } from '../../../base/secret.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import type { Notifier, SendResult } from '../../../notify/notifier.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../../go/http-client/config/schema.ts';
 import { fixture } from '../../testing/certificates.ts';
 import { configOf } from '../../testing/configs.ts';
 import { aNotification } from '../../testing/notifications.ts';

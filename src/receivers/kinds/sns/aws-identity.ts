@@ -1,6 +1,6 @@
 import { loadLazyModule } from '../../../base/node/lazy-module.ts';
 import type { ReceiverDeps } from '../../deps.ts';
-import type { HttpSender } from '../../../http-client/http-sender.ts';
+import type { HttpSender } from '../../../go/http-client/http-sender.ts';
 import { orAborted, withTimeout } from '../../../base/timeout.ts';
 import type * as AwsSdk from './aws-sdk.ts';
 import type { SigV4Config } from './schema.ts';

@@ -9,7 +9,7 @@ import {
 import { CredentialsProviderError, parseKnownFiles } from '@smithy/core/config';
 import { messageOf, stackOf, withStack } from '../../../base/errors.ts';
 import type { ReceiverDeps } from '../../deps.ts';
-import type { HttpSender } from '../../../http-client/http-sender.ts';
+import type { HttpSender } from '../../../go/http-client/http-sender.ts';
 import { credentialsError } from './credentials-error.ts';
 import type { SigV4Config } from './schema.ts';
 import { SdkRequestHandler } from './sdk-request-handler.ts';

@@ -1,7 +1,7 @@
 import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
-import type { HttpResponse, HttpSender } from '../../../http-client/http-sender.ts';
+import type { HttpResponse, HttpSender } from '../../../go/http-client/http-sender.ts';
 import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { finalFailure, resultOfError } from '../../http/retry.ts';

@@ -7,7 +7,7 @@ import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { oneLine } from '../../payload/one-line.ts';
 import { nonBlank, type Texts, unlessItFails } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
-import { goQuery } from '../../../http-client/url-parts.ts';
+import { goQuery } from '../../../go/http-client/url-parts.ts';
 import type { SnsConfig } from './schema.ts';
 
 /**

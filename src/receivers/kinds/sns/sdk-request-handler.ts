@@ -1,6 +1,6 @@
 import { type HttpRequest, HttpResponse } from '@smithy/core/protocols';
 import type { Clock } from '../../../base/clock.ts';
-import type { HttpSender } from '../../../http-client/http-sender.ts';
+import type { HttpSender } from '../../../go/http-client/http-sender.ts';
 import { withTimeout } from '../../../base/timeout.ts';
 
 /** Short, because every notification of the integration may be waiting for this request. */

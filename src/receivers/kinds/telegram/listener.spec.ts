@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../../http-client/config/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../../go/http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { ScriptedSender } from '../../testing/scripted-sender.ts';
 import { senderDeps } from '../../testing/senders.ts';

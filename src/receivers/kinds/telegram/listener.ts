@@ -1,6 +1,6 @@
 import { type Clock, sleep } from '../../../base/clock.ts';
 import { withTimeout } from '../../../base/timeout.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED, isForChannel, type PressReply } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';
@@ -14,7 +14,7 @@ import {
   parsedObject,
   type Reply,
   textAt,
-} from '../../../http-client/reply.ts';
+} from '../../../go/http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { breakMentions } from '../../texts/markup.ts';

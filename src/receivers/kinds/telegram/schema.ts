@@ -1,6 +1,6 @@
 import { goDuration, url } from '../../../base/schema/formats.ts';
 import { bool, nonEmptyText, integer, secret, text } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { RECEIVER_DEFAULTS } from '../../defaults-schema.ts';
 import { type GivenSettings, hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import type { Report } from '../../../base/schema/schema.ts';

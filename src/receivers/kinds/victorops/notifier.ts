@@ -3,7 +3,7 @@ import type { ReceiverDeps } from '../../deps.ts';
 import { Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { extendUrl } from '../../../http-client/url-parts.ts';
+import { extendUrl } from '../../../go/http-client/url-parts.ts';
 import type { Texts } from '../../templating.ts';
 import { victoropsEvent } from './payload.ts';
 import type { VictoropsConfig } from './schema.ts';

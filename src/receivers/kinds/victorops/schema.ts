@@ -1,10 +1,10 @@
 import { url } from '../../../base/schema/formats.ts';
 import { nonEmptyText, map, secret, text } from '../../../base/schema/schema.ts';
 import type { Report } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 import { sortedKeys } from '../../sorted-keys.ts';
-import { withSlash } from '../../../http-client/url-parts.ts';
+import { withSlash } from '../../../go/http-client/url-parts.ts';
 
 export type VictoropsConfig = ResolvedConfig<typeof victoropsSchema>;
 

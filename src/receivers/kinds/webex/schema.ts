@@ -1,6 +1,6 @@
 import { url } from '../../../base/schema/formats.ts';
 import { text } from '../../../base/schema/schema.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
 import { hasAny, kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 /** `http` holds the bot's token. */

@@ -8,8 +8,8 @@ import {
   HttpError,
   type HttpRequest,
   type HttpResponse,
-} from '../../../http-client/http-sender.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../../http-client/config/schema.ts';
+} from '../../../go/http-client/http-sender.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../../go/http-client/config/schema.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { FlushedAlert } from '../../../notify/notifier.ts';
 import type { NotificationPipeline } from '../../../notify/notification-pipeline.ts';

@@ -9,8 +9,8 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import type { Schema } from '../../../base/schema/schema.ts';
-import { httpConfig } from '../../../http-client/config/http-config-schema.ts';
-import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { httpConfig } from '../../../go/http-client/config/http-config-schema.ts';
+import type { HttpConfig } from '../../../go/http-client/config/schema.ts';
 import { type ConfigValues, valuesConverter } from '../../config-values.ts';
 
 const shape = () => ({

@@ -1,8 +1,8 @@
 import { url } from '../../../base/schema/formats.ts';
 import { nonEmptyText, secret, text } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/config/rules.ts';
+import { atMostOne } from '../../../go/http-client/config/rules.ts';
 import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
-import { withSlash } from '../../../http-client/url-parts.ts';
+import { withSlash } from '../../../go/http-client/url-parts.ts';
 
 export type WechatConfig = ResolvedConfig<typeof wechatSchema>;
 

@@ -1,6 +1,6 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { nonEmptyText, list, oneOf, optional, secret, text } from '../../../base/schema/schema.ts';
-import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
+import { atMostOne, countGiven } from '../../../go/http-client/config/rules.ts';
 import { kindSchema, type ResolvedConfig } from '../../kind-schema.ts';
 
 /** Exactly one of `key` and `webhookUrl` is set. */

@@ -1,5 +1,5 @@
 // Chooses the order of `members` for a rotation that has not started.
-import { timestampOf } from '../../../base/zones/local-time.ts';
+import { timestampOf } from '../../../go/zones/local-time.ts';
 import type { RotationConfig } from '../../../on-call/schedules/schema.ts';
 import { type ChainTurn, RotationChain } from './rotation-chain.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../../../base/duration.ts';
 import { fc } from '../../../base/testing/properties.ts';
-import { UTC } from '../../../base/zones/location.ts';
-import { Zones } from '../../../base/zones/zones.ts';
+import { UTC } from '../../../go/zones/location.ts';
+import { Zones } from '../../../go/zones/zones.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { Rotation, type Turn } from '../../../on-call/schedules/rotation.ts';
 import { joinSegments, Schedule } from '../../../on-call/schedules/schedule.ts';

@@ -1,8 +1,8 @@
 // Computes the rotations of a schedule after a person joins or leaves it.
 import { MINUTE_MS } from '../../../base/duration.ts';
 import { CodedError } from '../../../base/errors.ts';
-import { localTimeOf, timestampOf } from '../../../base/zones/local-time.ts';
-import type { Location } from '../../../base/zones/location.ts';
+import { localTimeOf, timestampOf } from '../../../go/zones/local-time.ts';
+import type { Location } from '../../../go/zones/location.ts';
 import { periodOf } from '../../../on-call/schedules/rotation.ts';
 import type { Schedule } from '../../../on-call/schedules/schedule.ts';
 import type { RotationConfig } from '../../../on-call/schedules/schema.ts';

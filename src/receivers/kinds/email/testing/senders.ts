@@ -1,6 +1,6 @@
 import { Secret } from '../../../../base/secret.ts';
-import { tokensOf } from '../../../../http-client/create-http-sender.ts';
-import type { OAuth2 } from '../../../../http-client/config/schema.ts';
+import { tokensOf } from '../../../../go/http-client/create-http-sender.ts';
+import type { OAuth2 } from '../../../../go/http-client/config/schema.ts';
 import { fixture } from '../../../testing/certificates.ts';
 import { senderDeps } from '../../../testing/senders.ts';
 import { PooledSmtpSender, type SmtpSenderDeps } from '../pooled-smtp-sender.ts';
