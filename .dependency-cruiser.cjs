@@ -13,11 +13,14 @@ const layers = [
   ['history/event-recorder'],
   ['history'],
   ['on-call/messages'],
-  ['generation'],
+  ['on-call/wiring'],
+  ['on-call/readers'],
   ['on-call/escalation'],
   // Schedules and people, which refer to each other.
   ['on-call'],
   ['on-call/acknowledgements'],
+  // The router. It knows on-call only by the interfaces that it declares.
+  ['generation'],
   ['routing'],
   ['routing/dispatch'],
   ['routing/tree'],

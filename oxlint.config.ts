@@ -163,7 +163,7 @@ export default defineConfig({
       files: ['src/**'],
       excludeFiles: [
         'src/generation/**',
-        'src/on-call/messages/**',
+        'src/on-call/{messages,readers,wiring}/**',
         'src/**/testing/**',
         'src/**/*.spec.ts',
       ],

@@ -25,6 +25,7 @@ import { StateModule } from '../state/state.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { type Adapters, AdaptersModule } from './adapters.module.ts';
 import { AlertmanagerExporter } from './alertmanager-exporter.ts';
+import { OnCallModule } from '../on-call/wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -45,6 +46,7 @@ import { AlertmanagerExporter } from './alertmanager-exporter.ts';
     RelayModule,
     RoutingModule,
     GenerationModule,
+    OnCallModule,
     InclusionsModule,
     HistoryModule,
     EventRecorderModule,

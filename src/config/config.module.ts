@@ -16,7 +16,7 @@ import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgem
 import { AckLinks } from '../on-call/acknowledgements/links.ts';
 import { PlannedSilencesModule } from '../muting/planned-silences/planned-silences.module.ts';
 import { PlannedSilenceScheduler } from '../muting/planned-silences/scheduler.ts';
-import { OnCallModule } from '../on-call/messages/on-call.module.ts';
+import { HandoversModule } from '../on-call/messages/handovers.module.ts';
 import { RelayModule } from '../receivers/relay/relay.module.ts';
 import { Relay } from '../receivers/relay/relay.ts';
 import { AcknowledgementEnds } from '../on-call/messages/acknowledgement-ends.ts';
@@ -77,7 +77,7 @@ const RELOADABLE = [
     NoticesModule,
     PlannedSilencesModule,
     RelayModule,
-    OnCallModule,
+    HandoversModule,
     GenerationModule,
     SourcesModule,
     TracingModule,

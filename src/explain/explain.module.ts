@@ -6,7 +6,6 @@ import { LabelsModule } from '../labels/labels.module.ts';
 import { CallsModule } from '../notify/calls/calls.module.ts';
 import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
-import { GenerationModule } from '../generation/generation.module.ts';
 import { AlertLookup } from './alert-lookup.ts';
 import { ExplainService } from './explain.service.ts';
 import { HistoryService } from './history/history.service.ts';
@@ -14,6 +13,7 @@ import { PastAlerts } from './history/past-alerts.ts';
 import { ReviewService } from './review/review.service.ts';
 import { FiringsService } from './timeline/firings.service.ts';
 import { TimelineService } from './timeline/timeline.service.ts';
+import { OnCallModule } from '../on-call/wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -23,7 +23,7 @@ import { TimelineService } from './timeline/timeline.service.ts';
     CompletenessModule,
     HistoryModule,
     LabelsModule,
-    GenerationModule,
+    OnCallModule,
     SilencesModule,
   ],
   providers: [

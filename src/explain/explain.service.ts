@@ -13,7 +13,7 @@ import { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { createMatcher } from '../labels/matchers/matcher.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { groupId } from '../routing/tree/group-id.ts';
-import { ActiveGroups } from '../generation/active-groups.ts';
+import { ActiveGroups } from '../on-call/readers/active-groups.ts';
 import type { AlertView } from '../contract/alert-view.ts';
 import type { Labels } from '../contract/common.ts';
 import type { ExplainRequest, ExplainResponse } from '../contract/explain.ts';

@@ -13,7 +13,7 @@ import { Silences } from '../muting/silences/silences.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import type { FlushReport } from '../notify/flush.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import { ActiveGroups } from '../generation/active-groups.ts';
+import { ActiveGroups } from '../on-call/readers/active-groups.ts';
 import type { Generation } from '../generation/generation.ts';
 import { Router } from '../generation/router.ts';
 import { msToNs } from '../state/records/records.ts';

@@ -1,7 +1,7 @@
 import { isResolvedAt } from '../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../base/time-slices.ts';
 import type { ReassignedOutside } from '../contract/reassignments.ts';
-import type { GroupReader } from '../generation/group-reader.ts';
+import type { GroupReader } from '../on-call/readers/group-reader.ts';
 import { type Matcher, matchesAll } from '../labels/matchers/matcher.ts';
 import { Pairs } from '../labels/pairs.ts';
 

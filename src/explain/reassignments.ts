@@ -9,7 +9,7 @@ import type {
   ReassignmentObstacle,
   ReassignmentTarget,
 } from '../contract/reassignments.ts';
-import type { GroupReader } from '../generation/group-reader.ts';
+import type { GroupReader } from '../on-call/readers/group-reader.ts';
 import type { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import type { ReassignedAlert } from '../on-call/escalation/escalation-requests.ts';
 import type { EscalationView } from '../on-call/escalation/escalation-view.ts';

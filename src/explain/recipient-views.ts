@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { Recipient } from '../contract/recipients.ts';
 import type { Integration } from '../notify/notifier.ts';
-import type { RecipientReader, StepSummary } from '../generation/recipient-reader.ts';
+import type { RecipientReader, StepSummary } from '../on-call/readers/recipient-reader.ts';
 
 const STEP_ID_LENGTH = 12;
 

@@ -1,8 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Pairs } from '../labels/pairs.ts';
-import type { EscalationRule } from '../notify/escalation-rule.ts';
 import type { Integration } from '../notify/notifier.ts';
-import type { Directory } from '../on-call/people/directory.ts';
 import { Router } from './router.ts';
 
 /** The receivers of the configuration in effect. */
@@ -15,16 +13,8 @@ export class ActiveReceivers {
     return this.router.generation.receivers;
   }
 
-  get directory(): Directory {
-    return this.router.generation.directory;
-  }
-
   /** Keyed by the name of each receiver that a route uses. */
   get integrations(): ReadonlyMap<string, readonly Integration[]> {
     return this.router.generation.integrations;
-  }
-
-  escalationRules(name: string): readonly EscalationRule[] {
-    return this.router.generation.escalator?.view.rules.get(name) ?? [];
   }
 }

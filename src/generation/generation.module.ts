@@ -6,24 +6,17 @@ import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import { provide } from '../base/provide.ts';
 import { LabelsModule } from '../labels/labels.module.ts';
-import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
 import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
-import { EscalationModule } from '../on-call/escalation/escalation.module.ts';
-import { SchedulesModule } from '../on-call/schedules/schedules.module.ts';
 import { ReceiverTester } from '../receivers/receiver-test.ts';
 import { ReceiversModule } from '../receivers/receivers.module.ts';
 import { RoutingModule } from '../routing/routing.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
-import { ActiveGroups } from './active-groups.ts';
 import { ActiveReceivers } from './active-receivers.ts';
-import { ActiveRoster } from './active-roster.ts';
 import { ActiveRoutes } from './active-routes.ts';
-import { CallTriggers } from './call-triggers.ts';
 import { ClusterReceiverHealth } from './cluster-receiver-health.ts';
 import { DestinationMonitor } from './destination-monitor.ts';
-import { EscalationTriggers } from './escalation-triggers.ts';
 import { FlushStages } from './flush-stages.ts';
 import { GenerationBuilder } from './generation-builder.ts';
 import { HeapLimitCollector } from './heap-limit-collector.ts';
@@ -34,20 +27,17 @@ import { Router } from './router.ts';
 import { RoutingMaintenance } from './routing-maintenance.ts';
 import { RoutingMetrics } from './routing.metrics.ts';
 
-/** Composes routing, muting, receivers and on-call for each configuration, and swaps the result in. */
+/** Composes routing, muting and receivers for each configuration, and swaps the result in. */
 @Module({
   imports: [
-    AcknowledgementsModule,
     AlertsModule,
     AlertSharingModule,
-    EscalationModule,
     InhibitionModule,
     LabelsModule,
     NotifyModule,
     ReceiversModule,
     RecordsModule,
     RoutingModule,
-    SchedulesModule,
     SilencesModule,
     TracingModule,
   ],
@@ -56,17 +46,13 @@ import { RoutingMetrics } from './routing.metrics.ts';
     GenerationBuilder,
     FlushStages,
     MuterBuilder,
-    ActiveGroups,
     ActiveReceivers,
-    ActiveRoster,
     ActiveRoutes,
     ReceiverMonitor,
     ReceiverTests,
     ClusterReceiverHealth,
     DestinationMonitor,
     RoutingMaintenance,
-    EscalationTriggers,
-    CallTriggers,
     HeapLimitCollector,
     RoutingMetrics,
     // A factory, because receivers are a layer below this one and cannot import `Router`.
@@ -79,16 +65,12 @@ import { RoutingMetrics } from './routing.metrics.ts';
   ],
   exports: [
     Router,
-    ActiveGroups,
     ActiveReceivers,
-    ActiveRoster,
     ActiveRoutes,
     ClusterReceiverHealth,
     DestinationMonitor,
     ReceiverMonitor,
     ReceiverTests,
-    EscalationModule,
-    SchedulesModule,
   ],
 })
 export class GenerationModule {}

@@ -11,7 +11,6 @@ import {
 } from '../routing/dispatch/receiver-health.ts';
 import { ContactHealth } from '../receivers/contacts/contact-health.ts';
 import { ReceiverTests } from './receiver-tests.ts';
-import { RecipientReader } from './recipient-reader.ts';
 import { Router } from './router.ts';
 
 const UNUSED: Omit<ReportedHealth, 'integration'> = {
@@ -79,7 +78,7 @@ export class ReceiverMonitor {
   #withTest(health: IntegrationHealth): IntegrationHealth {
     const { integration, failingSinceMs } = health;
     if (failingSinceMs === undefined) return health;
-    const step = new RecipientReader(this.router.generation).stepOf(integration.receiver);
+    const step = this.router.generation.stepOf(integration.receiver);
     const atMs = this.tests.succeededAtMs(integration, step) ?? -Infinity;
     return atMs >= failingSinceMs ? { ...health, testSucceededAtMs: atMs } : health;
   }

@@ -8,7 +8,7 @@ import { PeerQuery } from '../cluster/link/peer-query.ts';
 import { type ReceiverTestResponse, receiverTestResponseSchema } from '../contract/receivers.ts';
 import { type Integration, parseIntegrationName } from '../notify/notifier.ts';
 import { ReceiverTester, type TestSelection } from '../receivers/receiver-test.ts';
-import type { StepSummary } from './recipient-reader.ts';
+import type { NamedStep } from './generation.ts';
 
 const MAX_REMEMBERED_IDS = 100;
 const POLL_MS = 250;
@@ -78,7 +78,7 @@ export class ReceiverTests {
   }
 
   /** Undefined unless this replica's last test of the integration succeeded. */
-  succeededAtMs({ receiver, name, index }: Integration, step?: StepSummary): number | undefined {
+  succeededAtMs({ receiver, name, index }: Integration, step?: NamedStep): number | undefined {
     const { person, type } = parseIntegrationName(name);
     const target =
       person !== undefined && step?.method !== undefined

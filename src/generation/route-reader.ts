@@ -3,8 +3,11 @@ import type { Muters } from '../notify/flush.ts';
 import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
 import type { Generation } from './generation.ts';
 import type { Route, RouteTree } from '../routing/tree/route.ts';
+import type { Pairs } from '../labels/pairs.ts';
+import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
+import type { LiveGroup } from '../routing/dispatch/live-group.ts';
 
-/** Read-only access to the routes and muters of one generation. */
+/** Read-only access to the routes, muters and groups of one generation. */
 export class RouteReader {
   readonly tree: RouteTree;
   /** The tree's routes followed by the escalation routes. */
@@ -21,6 +24,16 @@ export class RouteReader {
     this.inhibitor = inhibitor;
     this.#dispatcher = dispatcher;
     this.#onCall = onCall;
+  }
+
+  /** The non-empty groups. */
+  groups(): IterableIterator<LiveGroup> {
+    return this.#dispatcher.liveGroups();
+  }
+
+  /** The route's labels, rendered for the group's current alerts. */
+  routeLabels(group: AggregationGroup): Pairs {
+    return this.#dispatcher.routeLabels(group);
   }
 
   /** The matching routes, and the escalation routes that the alert has reached. */

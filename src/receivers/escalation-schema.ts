@@ -103,3 +103,9 @@ function targetOf(
   if (schedule === '') report(MISSING_SCHEDULE);
   return { kind: 'schedule', schedule, next: to === BACKUP, method };
 }
+
+export function stepsByReceiver(
+  receivers: readonly { readonly name: string; readonly step?: ExpandedStep | undefined }[],
+): Map<string, ExpandedStep> {
+  return new Map(receivers.flatMap(({ name, step }) => (step ? [[name, step]] : [])));
+}

@@ -9,7 +9,6 @@ import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowled
 import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
 import { RespondingModule } from '../../on-call/responding/responding.module.ts';
-import { GenerationModule } from '../../generation/generation.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
 import { SourcesApiModule } from '../ext/sources/sources.module.ts';
@@ -30,6 +29,7 @@ import { LinkResults } from './link-results.ts';
 import { LinkSubmissions } from './link-submissions.ts';
 import { LinkedAlertsLookup } from './linked-alerts.ts';
 import { NotifiedGroups } from './notified-groups.ts';
+import { OnCallModule } from '../../on-call/wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -44,7 +44,7 @@ import { NotifiedGroups } from './notified-groups.ts';
     IncidentActionsApiModule,
     NoticesModule,
     NotificationLogModule,
-    GenerationModule,
+    OnCallModule,
     RespondingModule,
     SourcesApiModule,
     StorageStatusModule,

@@ -12,7 +12,7 @@ import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { holderNames } from '../../explain/reassignments.ts';
 import type { Responder } from '../../on-call/escalation/holders.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { Acknowledger } from '../../on-call/responding/acknowledger.ts';
 import type { AuditedCaller } from '../audit/audit.ts';
 import { LinkedAlertsLookup } from './linked-alerts.ts';

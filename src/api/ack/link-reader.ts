@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../base/clock.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import { linkedPerson } from '../../on-call/acknowledgements/with-ack-link.ts';
 import type { QueryValues } from '../http/query-string.ts';

@@ -9,7 +9,7 @@ import { isCoveredByDefault } from '../../contract/answer-scope.ts';
 import type { MuteView } from '../../contract/common.ts';
 import { candidateReader } from '../../explain/answer-candidates.ts';
 import { PastAlerts } from '../../explain/history/past-alerts.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { parseMatchersUtf8 } from '../../labels/matchers/matcher-utf8.ts';

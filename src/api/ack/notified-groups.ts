@@ -5,7 +5,7 @@ import { StateCompleteness } from '../../alerts/completeness/state-completeness.
 import { Clock } from '../../base/clock.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../../base/time-slices.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { AlertHasher } from '../../labels/alert-hash.ts';
 import { mayShowFiring } from '../../notify/log/delivery-state.ts';
 import { decodeHashes, encodeHashes } from '../../notify/log/hash-list.ts';

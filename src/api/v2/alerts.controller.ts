@@ -5,7 +5,6 @@ import { Clock } from '../../base/clock.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import type { Matcher } from '../../labels/matchers/matcher.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
 import { ActiveReceivers } from '../../generation/active-receivers.ts';
 import { Endpoint } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';
@@ -13,13 +12,14 @@ import { streamResponse } from '../http/stream-response.ts';
 import { parseAlertQuery } from './alert-query.ts';
 import { listAlerts, type Listing } from './list-alerts.ts';
 import { listGroups } from './list-groups.ts';
+import { ActiveRoutes } from '../../generation/active-routes.ts';
 
 @Controller('api/v2/alerts')
 export class AlertsController {
   constructor(
     private readonly store: AlertStore,
     private readonly parser: MatcherParser,
-    private readonly activeGroups: ActiveGroups,
+    private readonly routes: ActiveRoutes,
     private readonly receivers: ActiveReceivers,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
@@ -40,9 +40,9 @@ export class AlertsController {
   }
 
   #listing(query: QueryValues): Listing {
-    const groups = this.activeGroups.current;
+    const routes = this.routes.current;
     const nowMs = this.clock.now();
     const parse = (input: string): Matcher => this.parser.parseMatcher(input, 'api');
-    return { query: parseAlertQuery(query, parse, this.receivers.labels), groups, nowMs };
+    return { query: parseAlertQuery(query, parse, this.receivers.labels), routes, nowMs };
   }
 }

@@ -4,16 +4,16 @@ import { sortedInSteps } from '../../base/sort-in-steps.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { compareFingerprints } from '../../labels/label-set.ts';
 import { type Matcher, matchesAll } from '../../labels/matchers/matcher.ts';
-import type { GroupReader } from '../../generation/group-reader.ts';
 import type { ResponseChunks } from '../http/stream-response.ts';
 import { AlertJson } from './alert-json.ts';
 import type { AlertQuery } from './alert-query.ts';
 import { type AlertStatus, alertStatus, wantsStatus } from './alert-status.ts';
+import type { RouteReader } from '../../generation/route-reader.ts';
 
 /** A query with the state that it is evaluated against. */
 export interface Listing {
   readonly query: AlertQuery;
-  readonly groups: GroupReader;
+  readonly routes: RouteReader;
   readonly nowMs: number;
 }
 
@@ -29,15 +29,15 @@ interface FoundAlert {
  */
 export function* listAlerts(
   store: Pick<AlertStore, 'snapshot'>,
-  { query, groups, nowMs }: Listing,
+  { query, routes, nowMs }: Listing,
 ): ResponseChunks {
   const found: FoundAlert[] = [];
   yield* forEachInSteps(yield* matching(store, query.matchers), (alert) => {
     const { labels } = alert;
     if (!isShown(alert, nowMs)) return;
-    const status = alertStatus(labels, groups.routes.muters, nowMs);
+    const status = alertStatus(labels, routes.muters, nowMs);
     if (!wantsStatus(query, status)) return;
-    const receivers = groups.routes.receiversOf(labels);
+    const receivers = routes.receiversOf(labels);
     if (query.byReceiver && !receivers.some(query.wantsReceiver)) return;
     found.push({ alert, status, receivers });
   });

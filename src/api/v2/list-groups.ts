@@ -38,18 +38,18 @@ interface ShownAlert {
  * before streaming, as in `listAlerts`.
  */
 export function* listGroups(listing: Listing): ResponseChunks {
-  const { query, groups } = listing;
+  const { query, routes } = listing;
   const receivers = new Map<LabelSet, readonly string[]>();
   const shown: ShownGroup[] = [];
   for (const { group, alerts: members, mutedBy } of snapshotGroups(listing)) {
-    const receiver = groups.recipients.teamOf(group.route.options.receiver);
+    const receiver = routes.tree.teamOf(group.route.options.receiver);
     const alerts = yield* alertsOf(members, listing);
     yield* forEachInSteps(alerts, ({ alert: { labels } }) => {
       const others = receivers.get(labels) ?? [];
       receivers.set(labels, [...others, receiver].sort(compareBytewise));
     });
     if (alerts.length === 0 || (!query.muted && mutedBy.length > 0)) continue;
-    const routeLabels = groups.routeLabels(group);
+    const routeLabels = routes.routeLabels(group);
     shown.push({ labels: group.labels, routeLabels, receiver, mutedBy, alerts });
   }
   const sorted = yield* sortedInSteps(
@@ -81,11 +81,11 @@ export function* listGroups(listing: Listing): ResponseChunks {
 
 /** Does not yield, so that the snapshot is consistent. */
 function snapshotGroups(listing: Listing): readonly GroupSnapshot[] {
-  const { query, groups } = listing;
+  const { query, routes } = listing;
   const snapshots: GroupSnapshot[] = [];
   const intervals = new Map<Route, readonly string[]>();
-  for (const { group } of groups.all()) {
-    if (!query.wantsReceiver(groups.recipients.teamOf(group.route.options.receiver))) continue;
+  for (const { group } of routes.groups()) {
+    if (!query.wantsReceiver(routes.tree.teamOf(group.route.options.receiver))) continue;
     const mutedBy = intervals.get(group.route) ?? mutingIntervals(group.route, listing);
     intervals.set(group.route, mutedBy);
     snapshots.push({ group, alerts: [...group.alerts()], mutedBy });
@@ -94,19 +94,19 @@ function snapshotGroups(listing: Listing): readonly GroupSnapshot[] {
 }
 
 /** Evaluates the intervals now, because the last flush may be stale or still to come. */
-function mutingIntervals(route: Route, { groups, nowMs }: Listing): readonly string[] {
-  const decision = groups.routes.muters.timeIntervals?.decide(flushRouteOf(route), nowMs);
+function mutingIntervals(route: Route, { routes, nowMs }: Listing): readonly string[] {
+  const decision = routes.muters.timeIntervals?.decide(flushRouteOf(route), nowMs);
   return decision?.kind === 'muted' ? decision.ids : [];
 }
 
 function* alertsOf(
   members: readonly Alert[],
-  { query, groups, nowMs }: Listing,
+  { query, routes, nowMs }: Listing,
 ): Steps<readonly ShownAlert[]> {
   const found: ShownAlert[] = [];
   yield* forEachInSteps(members, (alert) => {
     if (!isShown(alert, nowMs) || !matchesAll(query.matchers, alert.labels)) return;
-    const status = alertStatus(alert.labels, groups.routes.muters, nowMs);
+    const status = alertStatus(alert.labels, routes.muters, nowMs);
     if (wantsStatus(query, status)) found.push({ alert, status });
   });
   return yield* sortedInSteps(found, (a, b) =>

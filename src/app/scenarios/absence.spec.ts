@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../../on-call/readers/active-roster.ts';
 import { INVALID_OVERRIDE } from '../../on-call/schedules/override-edits.ts';
 import type { Override } from '../../on-call/schedules/override-kind.ts';
 import { Overrides } from '../../on-call/schedules/overrides.ts';

@@ -11,7 +11,7 @@ import { ActiveConfig } from '../../config/active-config.ts';
 import { loadConfigInSteps } from '../../config/load.ts';
 import { ConfigReloader } from '../../config/reloader.ts';
 import type { RoutesResponse } from '../../contract/routes.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { ActiveReceivers } from '../../generation/active-receivers.ts';
 import { GenerationBuilder } from '../../generation/generation-builder.ts';
 import { Router } from '../../generation/router.ts';

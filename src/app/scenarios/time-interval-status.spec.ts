@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseAlertQuery, type Query } from '../../api/v2/alert-query.ts';
 import { listGroups } from '../../api/v2/list-groups.ts';
-import { GroupReader } from '../../generation/group-reader.ts';
 import { Engine } from '../testing/engine.ts';
+import { RouteReader } from '../../generation/route-reader.ts';
 
 const mainFile = (key: string): string => `
 route:
@@ -25,7 +25,7 @@ function statuses({ router: { generation }, clock }: Engine, parameters: Query =
     throw new Error('unexpected filter');
   };
   const query = parseAlertQuery(parameters, noFilters, generation.receivers);
-  const chunks = listGroups({ query, groups: new GroupReader(generation), nowMs: clock.now() });
+  const chunks = listGroups({ query, routes: new RouteReader(generation), nowMs: clock.now() });
   let chunk = chunks.next();
   while (chunk.done !== true) chunk = chunks.next();
   return (JSON.parse(chunk.value.toString()) as ShownGroup[]).flatMap(({ alerts }) =>

@@ -20,6 +20,7 @@ import type { Application } from '../lifecycle.ts';
 import { flagsOf } from '../virtual/virtual-app.ts';
 import { FIRING_MS, VirtualServer } from '../virtual/virtual-server.ts';
 import { configOf, storageOf } from './test-app.ts';
+import type { OnCallGeneration } from '../../on-call/readers/on-call-generation.ts';
 
 class FirstOfCluster extends ClusterConnection {
   override get peers(): PeerPosition {
@@ -92,7 +93,7 @@ export class Engine {
     return this.app.get(ConfigReloader);
   }
 
-  get router(): Router {
+  get router(): Router<OnCallGeneration> {
     return this.app.get(Router);
   }
 

@@ -6,6 +6,7 @@ import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgement
 import { Overrides } from '../../on-call/schedules/overrides.ts';
 import { isEvent, type WebhookEvent } from '../../receivers/webhook-event.ts';
 import { type ClusterReplica, TestCluster } from './test-cluster.ts';
+import type { OnCallGeneration } from '../../on-call/readers/on-call-generation.ts';
 
 export const MAIN = `
 route: { receiver: pager, group_by: [alertname], group_wait: 1s }
@@ -106,7 +107,9 @@ export class EventLab {
     member: string,
     forMs: number,
   ): Promise<void> {
-    const schedule = app.get(Router).generation.onCall.roster.schedules.get('ops');
+    const schedule = app
+      .get<Router<OnCallGeneration>>(Router)
+      .generation.onCall.roster.schedules.get('ops');
     if (schedule === undefined) throw new Error('expected the schedule');
     const period = { startsAtMs: clock.now(), endsAtMs: clock.now() + forMs };
     const draft = { id: 'cover', member, ...period, createdBy: member, comment: '' };

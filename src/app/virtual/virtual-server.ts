@@ -8,7 +8,7 @@ import { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { obstacleText } from '../../contract/reassignments.ts';
 import { planReassignment } from '../../explain/reassignments.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
@@ -18,7 +18,7 @@ import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/inci
 import { Silences } from '../../muting/silences/silences.ts';
 import type { OverrideDraft } from '../../on-call/schedules/override-edits.ts';
 import { Overrides } from '../../on-call/schedules/overrides.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../../on-call/readers/active-roster.ts';
 import { Router } from '../../generation/router.ts';
 import { type MatcherRecord, msToNs } from '../../state/records/records.ts';
 import { type Application, startApplication } from '../lifecycle.ts';

@@ -1,5 +1,5 @@
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
-import type { GroupReader } from '../../generation/group-reader.ts';
+import type { GroupReader } from '../../on-call/readers/group-reader.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { ListedAlert } from '../alert-states.ts';
 

@@ -12,8 +12,8 @@ import type {
   IntegrationPreview,
 } from '../../notify/flush.ts';
 import { sentAtMs } from '../../notify/log/log-entry.ts';
-import { type GroupReader, idOf } from '../../generation/group-reader.ts';
-import type { StepSummary } from '../../generation/recipient-reader.ts';
+import { type GroupReader, idOf } from '../../on-call/readers/group-reader.ts';
+import type { StepSummary } from '../../on-call/readers/recipient-reader.ts';
 import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
 import { countByAcknowledgement, reasonView } from '../acknowledgement-views.ts';
 import { countStates, type ListedAlert, type MutedRoutes, mutesOf } from '../alert-states.ts';

@@ -1,5 +1,5 @@
 import type { FlushQuery, RecipientCondition } from '../../history/history-store.ts';
-import type { RecipientReader } from '../../generation/recipient-reader.ts';
+import type { RecipientReader } from '../../on-call/readers/recipient-reader.ts';
 
 /** The history filter for a receiver and a person. A receiver also matches where a schedule or a step notified it. */
 export function recipientQuery(

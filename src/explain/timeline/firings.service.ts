@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { FiringsResponse, FiringSummary } from '../../contract/firings.ts';
 import type { Timeline } from '../../contract/timeline.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import type { FiringQuery } from '../../history/history-store.ts';
 import { summaryWithObject, subjectOf } from '../../labels/alert-subject.ts';
 import { Pairs } from '../../labels/pairs.ts';

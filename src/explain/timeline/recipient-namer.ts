@@ -2,7 +2,7 @@ import { recipientKey } from '../../contract/recipient-names.ts';
 import type { ReceiverDelivery, Timeline, TimelineEvent } from '../../contract/timeline.ts';
 import type { AlertFact, FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { parseIntegrationName } from '../../notify/notifier.ts';
-import type { StepSummary } from '../../generation/recipient-reader.ts';
+import type { StepSummary } from '../../on-call/readers/recipient-reader.ts';
 import { personView, recipientView } from '../recipient-views.ts';
 import { onCallFlushes } from './deliveries.ts';
 

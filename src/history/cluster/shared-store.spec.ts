@@ -4,7 +4,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { DatabaseCluster } from '../../cluster/database/database-cluster.ts';
 import { TestNetwork } from '../../cluster/link/testing/test-network.ts';
-import type { ActiveGroups } from '../../generation/active-groups.ts';
+import type { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { Flush } from '../../notify/flush.ts';

@@ -6,7 +6,7 @@ import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { PeerQuery } from '../../cluster/link/peer-query.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { gapSchema } from '../cluster/schemas.ts';
 import { MAX_TIME_MS } from '../firing-cursor.ts';

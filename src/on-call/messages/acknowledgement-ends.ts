@@ -6,6 +6,7 @@ import type { Commit, Reloadable } from '../../base/reloadable.ts';
 import { type Acknowledgement, expiryMs, isInEffect } from '../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { Router } from '../../generation/router.ts';
+import type { OnCallGeneration } from '../readers/on-call-generation.ts';
 
 /** Flushes an alert's groups as soon as its acknowledgement ends, so that paging restarts. Must be committed after the router. */
 @Injectable()
@@ -16,7 +17,7 @@ export class AcknowledgementEnds implements Reloadable<unknown> {
   readonly #listeners: ((ended: Acknowledgement) => void)[] = [];
 
   constructor(
-    private readonly router: Router,
+    private readonly router: Router<OnCallGeneration>,
     private readonly acknowledgements: Acknowledgements,
     private readonly clock: Clock,
   ) {

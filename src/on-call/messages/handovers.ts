@@ -10,6 +10,7 @@ import { overrideKey } from '../schedules/override-kind.ts';
 import { Overrides } from '../schedules/overrides.ts';
 import type { OverrideProblem, Shift } from '../schedules/roster.ts';
 import { ShiftTracker } from '../schedules/shift-tracker.ts';
+import type { OnCallGeneration } from '../readers/on-call-generation.ts';
 
 const PROBLEM_MESSAGES: Readonly<Record<OverrideProblem, string>> = {
   scheduleNotFound: 'schedule not found; ignoring override',
@@ -31,7 +32,7 @@ export class Handovers implements Reloadable<unknown> {
   #ignored = new Set<string>();
 
   constructor(
-    private readonly router: Router,
+    private readonly router: Router<OnCallGeneration>,
     private readonly tracker: ShiftTracker,
     private readonly overrides: Overrides,
     connection: ClusterConnection,

@@ -3,10 +3,16 @@ import { Gauge, Registry } from '@prometheus-io/client';
 import { Clock } from '../../base/clock.ts';
 import { Router } from '../../generation/router.ts';
 import { Overrides } from '../schedules/overrides.ts';
+import type { OnCallGeneration } from '../readers/on-call-generation.ts';
 
 @Injectable()
 export class OnCallMetrics {
-  constructor(router: Router, overrides: Overrides, registry: Registry, clock: Clock) {
+  constructor(
+    router: Router<OnCallGeneration>,
+    overrides: Overrides,
+    registry: Registry,
+    clock: Clock,
+  ) {
     const gauge: Gauge<string> = new Gauge({
       name: 'tocsin_on_call',
       help: 'Whether a member of a schedule is on call. All members are 0 in a gap.',

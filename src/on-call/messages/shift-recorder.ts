@@ -5,7 +5,7 @@ import { SECOND_MS } from '../../base/duration.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { type Steps, TimeSlices } from '../../base/time-slices.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../readers/active-roster.ts';
 import { Overrides } from '../schedules/overrides.ts';
 import {
   type Duty,

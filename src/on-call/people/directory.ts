@@ -1,4 +1,4 @@
-import type { ExpandedStep } from '../../receivers/escalation-schema.ts';
+import { type ExpandedStep, stepsByReceiver } from '../../receivers/escalation-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import type { Person } from './schema.ts';
 
@@ -13,9 +13,9 @@ export class Directory {
   readonly users: ReadonlyMap<string, string>;
   readonly #steps: Map<string, ExpandedStep>;
 
-  constructor({ receivers, extensions }: DirectoryConfig) {
+  constructor({ receivers, extensions }: DirectoryConfig, steps = stepsByReceiver(receivers)) {
     this.users = new Map(extensions?.people.map(({ name, user }) => [name, user]));
-    this.#steps = new Map(receivers.flatMap(({ name, step }) => (step ? [[name, step]] : [])));
+    this.#steps = steps;
   }
 
   /** By receiver name. */

@@ -12,7 +12,7 @@ import type {
 import { coveredByRequest } from '../../contract/answer-scope.ts';
 import { candidateReader } from '../../explain/answer-candidates.ts';
 import { assigneeTest } from '../../explain/reassignments.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../readers/active-groups.ts';
 import { type Acknowledgement, openInclusions } from '../acknowledgements/acknowledgement.ts';
 import {
   AcknowledgementsService,

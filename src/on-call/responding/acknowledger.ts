@@ -7,7 +7,7 @@ import { formatRfc3339Millis } from '../../base/time/time-format.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import type { AuditedState } from '../../contract/audit.ts';
 import { holderNames } from '../../explain/reassignments.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../readers/active-groups.ts';
 import type { Acknowledgement } from '../acknowledgements/acknowledgement.ts';
 import { AcknowledgementsService } from '../acknowledgements/acknowledgements.service.ts';
 import type { AcknowledgeRequest, UpdateResult } from '../acknowledgements/acknowledgements.ts';

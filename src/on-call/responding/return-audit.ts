@@ -5,7 +5,7 @@ import { Logger } from '../../base/logger.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../../base/time-slices.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import { AlertLookup } from '../../explain/alert-lookup.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../readers/active-groups.ts';
 import type { Reassignment } from '../escalation/reassignment-kind.ts';
 import { Reassignments } from '../escalation/reassignments.ts';
 import { parseTarget } from '../escalation/targets.ts';

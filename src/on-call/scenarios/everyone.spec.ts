@@ -8,7 +8,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { finish } from '../../base/time-slices.ts';
 import { deliveryName, recipientName } from '../../contract/recipient-names.ts';
 import { ExplainService } from '../../explain/explain.service.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../readers/active-roster.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { ChangePlanner } from '../schedules/change-planner.ts';
 import { Overrides, type OverrideSnapshot } from '../schedules/overrides.ts';

@@ -4,7 +4,7 @@ import { AlertStore } from '../../alerts/alert-store.ts';
 import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import { LinkBrowser } from '../../app/testing/link-browser.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../readers/active-groups.ts';
 import { ANY_FIRING } from '../../explain/history/past-alerts.ts';
 import { FiringsService } from '../../explain/timeline/firings.service.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';

@@ -6,7 +6,7 @@ import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { failing } from '../../notify/testing/pipeline-lab.ts';
 import { isAnnouncement } from '../../receivers/announcement.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../readers/active-roster.ts';
 import { Overrides } from '../schedules/overrides.ts';
 import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
 

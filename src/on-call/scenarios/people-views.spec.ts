@@ -20,7 +20,7 @@ import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import type { RecipientCondition } from '../../history/history-store.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { LabelInterner } from '../../labels/interner.ts';
-import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveGroups } from '../readers/active-groups.ts';
 import { isAnnouncement } from '../../receivers/announcement.ts';
 import { Engine } from '../../app/testing/engine.ts';
 

@@ -14,7 +14,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import type { OverridePreview } from '../../contract/schedules.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../readers/active-roster.ts';
 import { ShiftNotices } from '../messages/notices/shift-notices.ts';
 import { ShiftRecorder } from '../messages/shift-recorder.ts';
 import { Overrides } from '../schedules/overrides.ts';

@@ -14,7 +14,7 @@ import { RETRY_SCHEDULES } from '../../notify/delivery/retry-throttle.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { SENT } from '../../notify/testing/pipeline-lab.ts';
 import { isShiftNotice } from '../../receivers/shift-notice.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../readers/active-roster.ts';
 import { type ShiftCheck, ShiftNotices } from '../messages/notices/shift-notices.ts';
 import { ChangePlanner } from '../schedules/change-planner.ts';
 import { deleteEdit } from '../schedules/override-edits.ts';

@@ -15,7 +15,7 @@ import type { DatabaseCluster } from '../../cluster/database/database-cluster.ts
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import type { OnCallReport } from '../../contract/on-call-report.ts';
 import { dutyReport } from '../../explain/on-call/duty-report.ts';
-import { ActiveRoster } from '../../generation/active-roster.ts';
+import { ActiveRoster } from '../readers/active-roster.ts';
 import { ShiftRecorder } from '../messages/shift-recorder.ts';
 import { ChangePlanner } from '../schedules/change-planner.ts';
 import { Overrides } from '../schedules/overrides.ts';

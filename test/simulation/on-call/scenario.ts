@@ -15,6 +15,7 @@ import type { Shared } from '../scenario.ts';
 import { Testbed } from '../testbed.ts';
 import type { Attempt } from '../world/pager.ts';
 import { checkOnCall, type Duty, GAP, type Run, type Verdict } from './checks.ts';
+import type { OnCallGeneration } from '../../../src/on-call/readers/on-call-generation.ts';
 
 const MEMBERS = ['alice', 'bob', 'carol'];
 /** They go to the same integrations as pages. Nobody confirms the check. */
@@ -101,7 +102,9 @@ function override(id: string, { replicas }: Testbed, random: SeededRandom, accep
   const ready = replicas.filter(isReady);
   if (ready.length === 0) return;
   random.pick(ready).receive((process) => {
-    const schedule = process.app.get(Router).generation.onCall.roster.schedules.get('db');
+    const schedule = process.app
+      .get<Router<OnCallGeneration>>(Router)
+      .generation.onCall.roster.schedules.get('db');
     if (schedule === undefined) throw new Error('schedule not found');
     const times = { startsAtMs: undefined, endsAtMs: process.nowMs() + forMs };
     const draft = { id, member, ...times, createdBy: 'user', comment: '' };

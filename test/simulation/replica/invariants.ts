@@ -3,13 +3,13 @@ import { AlertStore } from '../../../src/alerts/alert-store.ts';
 import { isResolvedAt } from '../../../src/alerts/alert.ts';
 import type { Application } from '../../../src/app/lifecycle.ts';
 import { Clock } from '../../../src/base/clock.ts';
-import type { Generation } from '../../../src/generation/generation.ts';
 import { Router } from '../../../src/generation/router.ts';
 import { nameOf } from '../../../src/notify/notifier.ts';
 import type { Finding } from '../oracle/finding.ts';
 import type { TimelineEvent } from '../timeline.ts';
 import { intercept } from './intercept.ts';
 import type { Observer } from './observer.ts';
+import type { OnCallGeneration } from '../../../src/on-call/readers/on-call-generation.ts';
 
 const ACTION = 'VIOLATES AN INVARIANT';
 
@@ -18,7 +18,11 @@ const ACTION = 'VIOLATES AN INVARIANT';
  * two consecutive checks find, because a single check can coincide with a reload, or with a due flush that is still queued.
  */
 export function observeInvariants(app: Application, observer: Observer): void {
-  const [router, store, clock] = [app.get(Router), app.get(AlertStore), app.get(Clock)];
+  const [router, store, clock] = [
+    app.get<Router<OnCallGeneration>>(Router),
+    app.get(AlertStore),
+    app.get(Clock),
+  ];
   let counts = new Map<string, number>();
   intercept(router, ['collectGroups'], ({ collectGroups }) => ({
     collectGroups: () => {
@@ -46,7 +50,7 @@ export function violatedInvariants(events: readonly TimelineEvent[]): Finding[] 
     }));
 }
 
-function* checkGroups({ dispatcher }: Generation, nowMs: number): Generator<string> {
+function* checkGroups({ dispatcher }: OnCallGeneration, nowMs: number): Generator<string> {
   for (const live of dispatcher.liveGroups()) {
     const { group, nextFlushAtMs, flushingSinceMs } = live;
     if (flushingSinceMs === undefined && nextFlushAtMs < nowMs)
@@ -60,7 +64,7 @@ function* checkGroups({ dispatcher }: Generation, nowMs: number): Generator<stri
 }
 
 function* checkAlerts(
-  { dispatcher }: Generation,
+  { dispatcher }: OnCallGeneration,
   store: AlertStore,
   nowMs: number,
 ): Generator<string> {
@@ -76,13 +80,17 @@ function* checkAlerts(
   }
 }
 
-function* checkIncidents({ dispatcher, escalator }: Generation): Generator<string> {
+function* checkIncidents({ dispatcher, escalator }: OnCallGeneration): Generator<string> {
   const groups = new Set(dispatcher.groups());
   for (const { source } of escalator?.incidents.all() ?? [])
     if (!groups.has(source)) yield `the incident of ${source.key} outlives its group`;
 }
 
-function* checkSendStates({ dispatcher, pipeline, integrations }: Generation): Generator<string> {
+function* checkSendStates({
+  dispatcher,
+  pipeline,
+  integrations,
+}: OnCallGeneration): Generator<string> {
   for (const { integration, groupKey } of pipeline.states.idle()) {
     const hasGroup = [...dispatcher.groups()].some(
       ({ key, route }) =>

@@ -7,7 +7,7 @@ import {
   acknowledgementPreviewSchema,
 } from '../../../contract/acknowledgements.ts';
 import { othersView } from '../../../explain/reassignments.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { userResponder } from '../../../on-call/responding/acknowledgement-requests.ts';

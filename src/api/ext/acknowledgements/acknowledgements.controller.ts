@@ -6,7 +6,7 @@ import type { Acknowledgement } from '../../../on-call/acknowledgements/acknowle
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { AcknowledgementRequests } from '../../../on-call/responding/acknowledgement-requests.ts';
 import { othersView } from '../../../explain/reassignments.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { ScopeMarker } from '../../access/out-of-scope.ts';

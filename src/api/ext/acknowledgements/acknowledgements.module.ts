@@ -2,12 +2,12 @@ import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { RespondingModule } from '../../../on-call/responding/responding.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AcknowledgementPreviewsController } from './acknowledgement-previews.controller.ts';
 import { AcknowledgementsController } from './acknowledgements.controller.ts';
+import { OnCallModule } from '../../../on-call/wiring/on-call.module.ts';
 
 @Module({
-  imports: [AcknowledgementsModule, ConfigModule, GenerationModule, RespondingModule],
+  imports: [AcknowledgementsModule, ConfigModule, OnCallModule, RespondingModule],
   controllers: [AcknowledgementsController, AcknowledgementPreviewsController],
 })
 export class AcknowledgementsApiModule {}

@@ -6,10 +6,10 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AlertChanges } from './alert-changes.ts';
 import { AlertsController } from './alerts.controller.ts';
 import { AlertsService } from './alerts.service.ts';
+import { OnCallModule } from '../../../on-call/wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -19,7 +19,7 @@ import { AlertsService } from './alerts.service.ts';
     ConfigModule,
     ExplainModule,
     LabelsModule,
-    GenerationModule,
+    OnCallModule,
     SilencesModule,
   ],
   controllers: [AlertsController],

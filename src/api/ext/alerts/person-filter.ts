@@ -2,7 +2,7 @@ import type { LabelSet } from '../../../labels/label-set.ts';
 import { hasNotified } from '../../../notify/flush-trace.ts';
 import type { Integration } from '../../../notify/notifier.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
-import type { GroupReader } from '../../../generation/group-reader.ts';
+import type { GroupReader } from '../../../on-call/readers/group-reader.ts';
 
 type AlertTest = (labels: LabelSet) => boolean;
 

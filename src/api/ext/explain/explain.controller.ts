@@ -7,7 +7,7 @@ import {
   type ExplainResponse,
   explainResponseSchema,
 } from '../../../contract/explain.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { ScopeMarker } from '../../access/out-of-scope.ts';

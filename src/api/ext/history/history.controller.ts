@@ -1,7 +1,7 @@
 import { Get, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import type { FiringQuery } from '../../../history/history-store.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import {
   type HistoryResponse,

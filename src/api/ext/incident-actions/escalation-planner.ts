@@ -13,8 +13,8 @@ import {
   reassignedView,
   type ReassignmentPlan,
 } from '../../../explain/reassignments.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
-import type { GroupReader } from '../../../generation/group-reader.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
+import type { GroupReader } from '../../../on-call/readers/group-reader.ts';
 import { compareFingerprints, type LabelSet } from '../../../labels/label-set.ts';
 import {
   type Acknowledgement,

@@ -12,7 +12,7 @@ import {
 import { type TargetsResponse, targetsResponseSchema } from '../../../contract/reassignments.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { assigneeTest } from '../../../explain/reassignments.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import { userResponder } from '../../../on-call/responding/acknowledgement-requests.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';

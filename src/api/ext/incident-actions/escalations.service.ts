@@ -11,7 +11,7 @@ import type { ReassignmentPlan } from '../../../explain/reassignments.ts';
 import { isInEffect } from '../../../on-call/acknowledgements/acknowledgement.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import {
   type AlertStep,
   EscalationRequests,

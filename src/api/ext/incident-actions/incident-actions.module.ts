@@ -5,13 +5,13 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { RespondingModule } from '../../../on-call/responding/responding.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { EscalationPlanner } from './escalation-planner.ts';
 import { EscalationsController } from './escalations.controller.ts';
 import { EscalationsService } from './escalations.service.ts';
 import { PagesController } from './pages.controller.ts';
 import { PagesService } from './pages.service.ts';
+import { OnCallModule } from '../../../on-call/wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -20,7 +20,7 @@ import { PagesService } from './pages.service.ts';
     AuditModule,
     ExplainModule,
     LabelsModule,
-    GenerationModule,
+    OnCallModule,
     RespondingModule,
     SourcesModule,
   ],

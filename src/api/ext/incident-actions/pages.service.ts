@@ -14,8 +14,8 @@ import type { PagePreview, PageResponse } from '../../../contract/incident-actio
 import { MutedRoutes, mutesOf } from '../../../explain/alert-states.ts';
 import { LabelInterner } from '../../../labels/interner.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
-import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
+import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { inertName } from '../../../receivers/texts/markup.ts';
 import type { Caller } from '../../access/caller.ts';
 import { Audit } from '../../audit/audit.ts';

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { recipientKey } from '../../../contract/recipient-names.ts';
 import type { Recipient } from '../../../contract/recipients.ts';
 import { recipientAt } from '../../../explain/recipient-views.ts';
-import type { GroupReader } from '../../../generation/group-reader.ts';
+import type { GroupReader } from '../../../on-call/readers/group-reader.ts';
 import type { Route } from '../../../routing/tree/route.ts';
 
 /** Without duplicates. */

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { stub } from '../../../base/testing/stub.ts';
-import type { RecipientReader } from '../../../generation/recipient-reader.ts';
+import type { RecipientReader } from '../../../on-call/readers/recipient-reader.ts';
 import { healthViews } from './health-views.ts';
 
 it('pauses while it describes many integrations', () => {

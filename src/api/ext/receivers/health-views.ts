@@ -3,7 +3,7 @@ import { toTimestamp } from '../../../base/time/time-format.ts';
 import type { IntegrationHealthView } from '../../../contract/receivers.ts';
 import { errorView, personView } from '../../../explain/recipient-views.ts';
 import type { HealthSummary } from '../../../generation/cluster-receiver-health.ts';
-import type { RecipientReader, StepSummary } from '../../../generation/recipient-reader.ts';
+import type { RecipientReader, StepSummary } from '../../../on-call/readers/recipient-reader.ts';
 import { parseIntegrationName } from '../../../notify/notifier.ts';
 
 /** The steps of a team that reach one person by one method, such as on call and as the backup, share a row. */

@@ -7,7 +7,7 @@ import { changedFileNote } from '../../../contract/changed-file-note.ts';
 import { Calls } from '../../../notify/calls/calls.ts';
 import { ReceiverTests } from '../../../generation/receiver-tests.ts';
 import { ClusterReceiverHealth } from '../../../generation/cluster-receiver-health.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { Audit } from '../../audit/audit.ts';

@@ -5,7 +5,7 @@ import { DAY_MS } from '../../../base/duration.ts';
 import { ReviewService } from '../../../explain/review/review.service.ts';
 import type { Span } from '../../../history/history-store.ts';
 import { MAX_ROWS } from '../../../history/review/tally-builder.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import {
   DEFAULT_WORKING_HOURS,

@@ -2,7 +2,7 @@ import { Get, Headers, Res } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import { ActiveReceivers } from '../../../generation/active-receivers.ts';
 import { routesResponseSchema } from '../../../contract/routes.ts';
 import type { RouteTree } from '../../../routing/tree/route.ts';

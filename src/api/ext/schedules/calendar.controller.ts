@@ -3,7 +3,7 @@ import type { FastifyReply } from 'fastify';
 import { Clock } from '../../../base/clock.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { AckLinks } from '../../../on-call/acknowledgements/links.ts';
-import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { FeedLinks } from './feed-links.ts';

@@ -4,7 +4,7 @@ import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { stub } from '../../../base/testing/stub.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { DEFAULT_WORKING_HOURS } from '../../../contract/review-options.ts';
-import type { ActiveRoster } from '../../../generation/active-roster.ts';
+import type { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import type { ShiftRecorder } from '../../../on-call/messages/shift-recorder.ts';
 import type { ShiftLog } from '../../../on-call/schedules/record/shift-log.ts';
 import { ReportController } from './report.controller.ts';

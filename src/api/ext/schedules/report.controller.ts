@@ -8,7 +8,7 @@ import { type OnCallReport, onCallReportSchema } from '../../../contract/on-call
 import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../../contract/review-options.ts';
 import { dutyReport, type ReportQuery } from '../../../explain/on-call/duty-report.ts';
 import { MONTH_PATTERN, monthPeriod } from '../../../explain/on-call/month-period.ts';
-import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { ShiftRecorder } from '../../../on-call/messages/shift-recorder.ts';
 import { ShiftLog } from '../../../on-call/schedules/record/shift-log.ts';
 import type { Period } from '../../../on-call/schedules/rotation.ts';

@@ -12,7 +12,7 @@ import type {
   SwapRequest,
   SwapResponse,
 } from '../../../contract/schedules.ts';
-import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { type ChangePlan, ChangePlanner } from '../../../on-call/schedules/change-planner.ts';
 import type { OverrideDraft, OverrideEdit } from '../../../on-call/schedules/override-edits.ts';
 import type { Override } from '../../../on-call/schedules/override-kind.ts';

@@ -1,8 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
 import { NoticesModule } from '../../../on-call/messages/notices/notices.module.ts';
-import { OnCallModule } from '../../../on-call/messages/on-call.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
+import { HandoversModule } from '../../../on-call/messages/handovers.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { AbsencesController } from './absences.controller.ts';
 import { CalendarController } from './calendar.controller.ts';
@@ -12,9 +11,10 @@ import { ReportController } from './report.controller.ts';
 import { ScheduleChangesService } from './schedule-changes.service.ts';
 import { SchedulesController } from './schedules.controller.ts';
 import { SchedulesService } from './schedules.service.ts';
+import { OnCallModule } from '../../../on-call/wiring/on-call.module.ts';
 
 @Module({
-  imports: [AuditModule, ConfigModule, NoticesModule, OnCallModule, GenerationModule],
+  imports: [AuditModule, ConfigModule, NoticesModule, HandoversModule, OnCallModule],
   controllers: [AbsencesController, CalendarController, ReportController, SchedulesController],
   providers: [FeedLinks, PastDuties, ScheduleChangesService, SchedulesService],
 })

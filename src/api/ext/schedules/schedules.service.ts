@@ -16,7 +16,7 @@ import { Overrides } from '../../../on-call/schedules/overrides.ts';
 import type { Roster } from '../../../on-call/schedules/roster.ts';
 import type { Schedule } from '../../../on-call/schedules/schedule.ts';
 import { swapIds } from '../../../on-call/schedules/swaps.ts';
-import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { Caller } from '../../access/caller.ts';
 import type {

@@ -14,7 +14,7 @@ import { invalidTeamFiles } from '../../../config/teams/invalid-team-files.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { ExplainService } from '../../../explain/explain.service.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import type { DatabaseStatus } from '../../../state/shared/shared-state.ts';
 import { type StatusResponse, statusResponseSchema } from '../../../contract/status.ts';
 import { ButtonConnections } from '../../buttons/button-connections.ts';

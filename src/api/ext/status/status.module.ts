@@ -6,7 +6,6 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { HistoryModule } from '../../../history/history.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { ButtonsModule } from '../../buttons/buttons.module.ts';
 import { ServerInfoModule } from '../../server-info.module.ts';
 import { StorageStatusModule } from '../../storage-status.module.ts';
@@ -15,6 +14,7 @@ import { ChangesController } from './changes.controller.ts';
 import { MeController } from './me.controller.ts';
 import { ReloadFailuresController } from './reload-failures.controller.ts';
 import { StatusController } from './status.controller.ts';
+import { OnCallModule } from '../../../on-call/wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -26,7 +26,7 @@ import { StatusController } from './status.controller.ts';
     ConfigModule,
     ExplainModule,
     HistoryModule,
-    GenerationModule,
+    OnCallModule,
     ServerInfoModule,
     SilencesModule,
     StorageStatusModule,

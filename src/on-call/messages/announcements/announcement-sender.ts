@@ -15,12 +15,12 @@ import type {
   AnnouncedEvent,
   Announcement,
 } from '../../../receivers/announcement.ts';
-import type { Generation } from '../../../generation/generation.ts';
 import type { OutboxMessage } from '../outbox.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import type { Audience } from './audiences.ts';
 import { IdleSender } from './idle-sender.ts';
-import { pagedPeople } from '../../../generation/responders.ts';
+import { pagedPeople } from '../../readers/responders.ts';
+import type { OnCallGeneration } from '../../readers/on-call-generation.ts';
 
 const RATE_LIMITED: SendResult = {
   kind: 'failed',
@@ -58,7 +58,7 @@ export class AnnouncementSender {
     this.#logger = logger.with({ component: 'acknowledgements' });
   }
 
-  prepare(generation: Generation, message: Message): OutboxMessage {
+  prepare(generation: OnCallGeneration, message: Message): OutboxMessage {
     const { audience, event, onDone } = message;
     return {
       key: audience.key,
@@ -78,7 +78,7 @@ export class AnnouncementSender {
   }
 
   #start(
-    generation: Generation,
+    generation: OnCallGeneration,
     { audience, event, alerts, onStart }: Message,
   ): Promise<SendResult> | undefined {
     // The directory's owner may have sent it. It stays due, and the takeover brings the owner's log.
@@ -109,7 +109,7 @@ function announced(
   acknowledgement: Acknowledgement,
   alerts: ReadonlySet<Alert>,
   nowMs: number,
-  generation: Generation,
+  generation: OnCallGeneration,
 ): AnnouncedAcknowledgement {
   const takeover = lastTakeover(acknowledgement);
   return {

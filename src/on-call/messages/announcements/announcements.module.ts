@@ -3,14 +3,14 @@ import { CompletenessModule } from '../../../alerts/completeness/completeness.mo
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { DeliveryModule } from '../../../notify/delivery/delivery.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { EscalationModule } from '../../escalation/escalation.module.ts';
-import { OnCallModule } from '../on-call.module.ts';
+import { HandoversModule } from '../handovers.module.ts';
 import { AnnouncementLog } from './announcement-log.ts';
 import { AnnouncementSender } from './announcement-sender.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import { Announcer } from './announcer.ts';
 import { IdleSender } from './idle-sender.ts';
+import { OnCallModule } from '../../wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -19,8 +19,8 @@ import { IdleSender } from './idle-sender.ts';
     RecordsModule,
     DeliveryModule,
     EscalationModule,
+    HandoversModule,
     OnCallModule,
-    GenerationModule,
   ],
   providers: [AnnouncementsMetrics, AnnouncementLog, IdleSender, AnnouncementSender, Announcer],
   exports: [Announcer, IdleSender],

@@ -16,7 +16,6 @@ import { linkedPerson } from '../../acknowledgements/with-ack-link.ts';
 import type { Reassignment } from '../../escalation/reassignment-kind.ts';
 import { Reassignments } from '../../escalation/reassignments.ts';
 import { AcknowledgementEnds } from '../acknowledgement-ends.ts';
-import type { Generation } from '../../../generation/generation.ts';
 import { Handovers } from '../handovers.ts';
 import { Router } from '../../../generation/router.ts';
 import { Outbox, OUTBOX_INTERVAL_MS } from '../outbox.ts';
@@ -27,6 +26,7 @@ import { type Audience, findAudiences, findNewMembers } from './audiences.ts';
 import { isAnnouncedToAll, type NotifiedChannels } from './audiences.ts';
 import { findMoveAudiences, moveKey } from './move-audiences.ts';
 import { type EventsByKey, MAX_WAIT_MS, PendingEvents } from './pending-events.ts';
+import type { OnCallGeneration } from '../../readers/on-call-generation.ts';
 
 /** Selects the sending order. One key for all events, so that one replica combines them. */
 const ORDER_KEY = 'tocsin-announcement';
@@ -46,7 +46,10 @@ interface Queue {
   readonly outbox: Outbox;
   /** Whether every replica notices its events. Each one then waits for its turn, and sends what the log lacks. */
   readonly isShared: boolean;
-  readonly findUnsent: (generation: Generation, events: EventsByKey) => Steps<readonly Message[]>;
+  readonly findUnsent: (
+    generation: OnCallGeneration,
+    events: EventsByKey,
+  ) => Steps<readonly Message[]>;
 }
 
 /** Announces acknowledgements, their ends, reassignments and returns to `acknowledge.announce_to`, and open incidents at a handover. */
@@ -60,7 +63,7 @@ export class Announcer implements Reloadable<Loaded> {
     ends: AcknowledgementEnds,
     handovers: Handovers,
     private readonly reassignments: Reassignments,
-    private readonly router: Router,
+    private readonly router: Router<OnCallGeneration>,
     private readonly sender: AnnouncementSender,
     private readonly log: AnnouncementLog,
     private readonly links: AckLinks,
@@ -157,7 +160,7 @@ export class Announcer implements Reloadable<Loaded> {
     await outbox.deliver(unsent.map((message) => this.sender.prepare(generation, message)));
   }
 
-  *#ownerMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+  *#ownerMessages(generation: OnCallGeneration, events: EventsByKey): Steps<readonly Message[]> {
     const nowMs = this.clock.now();
     const audiences = yield* findAudiences(generation, {
       receivers: this.#receivers,
@@ -190,7 +193,7 @@ export class Announcer implements Reloadable<Loaded> {
     return isSentByEarlierRelease || has(ownerTopic(acknowledgement));
   }
 
-  *#endMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+  *#endMessages(generation: OnCallGeneration, events: EventsByKey): Steps<readonly Message[]> {
     const nowMs = this.clock.now();
     const audiences = yield* findAudiences(generation, {
       receivers: this.#receivers,
@@ -216,7 +219,7 @@ export class Announcer implements Reloadable<Loaded> {
     }));
   }
 
-  *#moveMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+  *#moveMessages(generation: OnCallGeneration, events: EventsByKey): Steps<readonly Message[]> {
     const audiences = yield* findMoveAudiences(generation, {
       receivers: this.#receivers,
       reassignments: this.reassignments,
@@ -244,7 +247,7 @@ export class Announcer implements Reloadable<Loaded> {
     });
   }
 
-  *#handoverMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+  *#handoverMessages(generation: OnCallGeneration, events: EventsByKey): Steps<readonly Message[]> {
     const { roster } = generation.onCall;
     const nowMs = this.clock.now();
     const audiences = yield* findNewMembers(generation, {

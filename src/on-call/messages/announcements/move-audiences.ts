@@ -1,8 +1,7 @@
 // Who is told of a reassignment or a return.
 import type { Alert } from '../../../alerts/alert.ts';
 import type { Steps } from '../../../base/time-slices.ts';
-import type { Generation } from '../../../generation/generation.ts';
-import { RecipientReader } from '../../../generation/recipient-reader.ts';
+import { RecipientReader } from '../../readers/recipient-reader.ts';
 import { escalationChain } from '../../../notify/escalation-rule.ts';
 import { hasNotified } from '../../../notify/flush-trace.ts';
 import { type Integration, nameOf } from '../../../notify/notifier.ts';
@@ -14,6 +13,7 @@ import type { Reassignment } from '../../escalation/reassignment-kind.ts';
 import type { Reassignments } from '../../escalation/reassignments.ts';
 import { parseTarget } from '../../escalation/targets.ts';
 import { type Audience, Audiences } from './audiences.ts';
+import type { OnCallGeneration } from '../../readers/on-call-generation.ts';
 
 /** A reassignment or a return of alerts that have the same team and previous holder. */
 export interface Move extends Omit<AnnouncedMove, 'alerts'> {
@@ -38,7 +38,7 @@ export function moveKey({ atMs, target, hasReturned }: Reassignment): string {
 
 /** The channels among `receivers` that were notified of the moved alerts, or that belong to one of the teams. */
 export function* findMoveAudiences(
-  generation: Generation,
+  generation: OnCallGeneration,
   query: MoveQuery,
 ): Steps<readonly Audience<Move>[]> {
   const view = generation.escalator?.view;
@@ -82,7 +82,7 @@ export function* findMoveAudiences(
 
 /** Returns the same object for the alerts of one move, and undefined for an alert without a pending one. */
 function moveReader(
-  { directory }: Generation,
+  { directory }: OnCallGeneration,
   { holders, targets }: EscalationView,
   { reassignments, isPending }: MoveQuery,
 ): (alert: Alert) => Move | undefined {
@@ -120,7 +120,7 @@ function moveReader(
 /** The team's own integrations, and those of the routes that match every alert of one of its routes. */
 function channelsOf(
   team: string,
-  { dispatcher, directory, integrations }: Generation,
+  { dispatcher, directory, integrations }: OnCallGeneration,
   { rules }: EscalationView,
 ): readonly Integration[] {
   const paths = dispatcher.routes.routes

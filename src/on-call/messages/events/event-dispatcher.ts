@@ -18,6 +18,7 @@ import { notificationOf } from './event-notification.ts';
 import { EventQueue, type PendingDelivery, webhookName } from './event-queue.ts';
 import { OnCallEvents } from './on-call-events.ts';
 import type { Subscription } from './schema.ts';
+import type { OnCallGeneration } from '../../readers/on-call-generation.ts';
 
 /** Selects one sending order for all events. */
 const ORDER_KEY = 'tocsin-event';
@@ -53,7 +54,7 @@ export class EventDispatcher implements Reloadable<Loaded> {
   constructor(
     private readonly queue: EventQueue,
     private readonly onCall: OnCallEvents,
-    private readonly router: Router,
+    private readonly router: Router<OnCallGeneration>,
     private readonly sender: IdleSender,
     private readonly connection: ClusterConnection,
     private readonly health: EventHealth,

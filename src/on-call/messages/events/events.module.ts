@@ -2,7 +2,6 @@ import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../../alerts/alerts.module.ts';
 import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { EscalationModule } from '../../escalation/escalation.module.ts';
 import { SchedulesModule } from '../../schedules/schedules.module.ts';
@@ -13,6 +12,7 @@ import { EventQueue } from './event-queue.ts';
 import { EventsMetrics } from './events.metrics.ts';
 import { IncidentEvents } from './incident-events.ts';
 import { OnCallEvents } from './on-call-events.ts';
+import { OnCallModule } from '../../wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -21,7 +21,7 @@ import { OnCallEvents } from './on-call-events.ts';
     AnnouncementsModule,
     CompletenessModule,
     EscalationModule,
-    GenerationModule,
+    OnCallModule,
     RecordsModule,
     SchedulesModule,
   ],

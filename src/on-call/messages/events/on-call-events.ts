@@ -9,6 +9,7 @@ import { Router } from '../../../generation/router.ts';
 import { Overrides } from '../../schedules/overrides.ts';
 import { REPORTED_MEMBER_KIND, type ReportedMember, reportedMemberKey } from './event-kinds.ts';
 import { EventQueue, type OnCallState, type PendingDelivery } from './event-queue.ts';
+import type { OnCallGeneration } from '../../readers/on-call-generation.ts';
 
 /** Queues an event whenever the member on call differs from the last one reported, whatever the cause. */
 @Injectable()
@@ -21,7 +22,7 @@ export class OnCallEvents implements OnCallState {
     records: Records,
     overrides: Overrides,
     private readonly queue: EventQueue,
-    private readonly router: Router,
+    private readonly router: Router<OnCallGeneration>,
     private readonly connection: ClusterConnection,
     private readonly clock: Clock,
   ) {

@@ -3,7 +3,7 @@ import { type Alert, firingSinceOf, TIME_TOLERANCE_MS } from '../../../alerts/al
 import { Clock } from '../../../base/clock.ts';
 import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../readers/active-groups.ts';
 import { Router } from '../../../generation/router.ts';
 import type { Flush } from '../../../notify/flush.ts';
 import { groupId } from '../../../routing/tree/group-id.ts';

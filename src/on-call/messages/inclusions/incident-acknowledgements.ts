@@ -6,7 +6,7 @@ import { AlertSharing } from '../../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../../base/clock.ts';
 import { RejectedChange } from '../../../base/errors.ts';
 import { Scheduler } from '../../../base/scheduler.ts';
-import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveGroups } from '../../readers/active-groups.ts';
 import type { RouteReader } from '../../../generation/route-reader.ts';
 import { Router } from '../../../generation/router.ts';
 import { LabelInterner } from '../../../labels/interner.ts';

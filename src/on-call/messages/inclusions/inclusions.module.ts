@@ -3,11 +3,11 @@ import { AlertsModule } from '../../../alerts/alerts.module.ts';
 import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
 import { AlertSharingModule } from '../../../alerts/sharing/alert-sharing.module.ts';
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { AnsweredIncidents } from './answered-incidents.ts';
 import { IncidentAcknowledgements } from './incident-acknowledgements.ts';
+import { OnCallModule } from '../../wiring/on-call.module.ts';
 
 /** Acknowledgements that include the alerts which join their incident. */
 @Module({
@@ -18,7 +18,7 @@ import { IncidentAcknowledgements } from './incident-acknowledgements.ts';
     CompletenessModule,
     RecordsModule,
     LabelsModule,
-    GenerationModule,
+    OnCallModule,
   ],
   providers: [IncidentAcknowledgements, AnsweredIncidents],
   exports: [IncidentAcknowledgements],

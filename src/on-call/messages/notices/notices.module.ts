@@ -5,12 +5,12 @@ import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.
 import { CallsModule } from '../../../notify/calls/calls.module.ts';
 import { NotificationLogModule } from '../../../notify/log/notification-log.module.ts';
 import { AnnouncementsModule } from '../announcements/announcements.module.ts';
-import { GenerationModule } from '../../../generation/generation.module.ts';
-import { OnCallModule } from '../on-call.module.ts';
+import { HandoversModule } from '../handovers.module.ts';
 import { NoticeDispatcher } from './notice-dispatcher.ts';
 import { NoticeSender } from './notice-sender.ts';
 import { NoticesMetrics } from './notices.metrics.ts';
 import { ShiftNotices } from './shift-notices.ts';
+import { OnCallModule } from '../../wiring/on-call.module.ts';
 
 @Module({
   imports: [
@@ -20,8 +20,8 @@ import { ShiftNotices } from './shift-notices.ts';
     CompletenessModule,
     RecordsModule,
     NotificationLogModule,
+    HandoversModule,
     OnCallModule,
-    GenerationModule,
   ],
   providers: [ShiftNotices, NoticesMetrics, NoticeSender, NoticeDispatcher],
   exports: [ShiftNotices, NoticeDispatcher],

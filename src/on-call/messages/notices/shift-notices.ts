@@ -4,7 +4,7 @@ import { HOUR_MS } from '../../../base/duration.ts';
 import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
 import { linkedGroup } from '../../acknowledgements/links.ts';
-import { ActiveRoster } from '../../../generation/active-roster.ts';
+import { ActiveRoster } from '../../readers/active-roster.ts';
 import { Overrides } from '../../schedules/overrides.ts';
 import { contains, type Period } from '../../schedules/rotation.ts';
 import type { Schedule } from '../../schedules/schedule.ts';

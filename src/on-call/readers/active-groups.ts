@@ -1,13 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import type { Flush } from '../notify/flush.ts';
+import type { Flush } from '../../notify/flush.ts';
 import { GroupReader } from './group-reader.ts';
 import { MemoizedGroupReader } from './memoized-group-reader.ts';
-import { Router } from './router.ts';
+import { Router } from '../../generation/router.ts';
+import type { OnCallGeneration } from './on-call-generation.ts';
 
 /** The aggregation groups of this replica. */
 @Injectable()
 export class ActiveGroups {
-  constructor(private readonly router: Router) {}
+  constructor(private readonly router: Router<OnCallGeneration>) {}
 
   /** Does not follow reloads, so keep it for one operation only. */
   get current(): GroupReader {

@@ -1,27 +1,25 @@
-import type { Integration } from '../notify/notifier.ts';
-import type { Generation } from './generation.ts';
-import { notifiedMember } from '../on-call/schedules/roster.ts';
+import type { Integration } from '../../notify/notifier.ts';
+import { notifiedMember } from '../schedules/roster.ts';
+import type { Directory } from '../people/directory.ts';
+import type { OnCallGeneration } from './on-call-generation.ts';
+import type { NamedStep } from '../../generation/generation.ts';
 
-/** An escalation step in the names of the configuration files. The history stores it as JSON. */
-export interface StepSummary {
+/** The history stores it as JSON. */
+export interface StepSummary extends NamedStep {
   /** Generated, so never shown. */
   readonly id: string;
-  readonly team: string;
   readonly isFirst: boolean;
-  readonly method?: string | undefined;
   /** Set for a step that always reaches one person. With a schedule, an override can replace them. */
   readonly person?: string | undefined;
   /** Set for a step that has another schedule than its team. */
   readonly schedule?: string | undefined;
-  /** Set for a step to another receiver. */
-  readonly via?: string | undefined;
 }
 
 /** Read-only access to whom the receivers of one generation notify. Receiver arguments may be generated names. */
 export class RecipientReader {
-  readonly #generation: Generation;
+  readonly #generation: OnCallGeneration;
 
-  constructor(generation: Generation) {
+  constructor(generation: OnCallGeneration) {
     this.#generation = generation;
   }
 
@@ -30,6 +28,11 @@ export class RecipientReader {
     const { directory, onCall } = this.#generation;
     const members = [...onCall.roster.schedules.values()].flatMap((each) => each.members);
     return [...new Set([...directory.users.keys(), ...members])].sort();
+  }
+
+  /** By receiver name. */
+  get steps(): Directory['steps'] {
+    return this.#generation.directory.steps;
   }
 
   teamOf(receiver: string): string {

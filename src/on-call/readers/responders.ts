@@ -1,11 +1,11 @@
-import { type Alert, firingSinceOf } from '../alerts/alert.ts';
-import type { Clock } from '../base/clock.ts';
-import { isUndeliveredCall } from '../contract/call-outcomes.ts';
-import { hasNotified } from '../notify/flush-trace.ts';
-import type { Responders } from '../notify/notifier.ts';
-import { failureOf } from '../routing/dispatch/group-failures.ts';
-import type { Generation } from './generation.ts';
+import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
+import type { Clock } from '../../base/clock.ts';
+import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
+import { hasNotified } from '../../notify/flush-trace.ts';
+import type { Responders } from '../../notify/notifier.ts';
+import { failureOf } from '../../routing/dispatch/group-failures.ts';
 import { GroupReader } from './group-reader.ts';
+import type { OnCallGeneration } from './on-call-generation.ts';
 
 /** Limits the cost of a large acknowledgement, whose alerts usually share their groups. */
 const MAX_ALERTS = 20;
@@ -17,12 +17,15 @@ interface Page {
 }
 
 /** Who was notified of the alerts according to the notification log, such as `alice (call)`. */
-export function pagedPeople(generation: Generation, alerts: Iterable<Alert>): readonly string[] {
+export function pagedPeople(
+  generation: OnCallGeneration,
+  alerts: Iterable<Alert>,
+): readonly string[] {
   const pages = [...alerts].slice(0, MAX_ALERTS).flatMap((alert) => pagesOf(generation, alert));
   return [...new Set(pages.map(({ person, method }) => `${person} (${method})`))];
 }
 
-export function respondersOf(generation: () => Generation, clock: Clock): Responders {
+export function respondersOf(generation: () => OnCallGeneration, clock: Clock): Responders {
   return {
     paged(alert) {
       const { acknowledgements, escalator } = generation();
@@ -49,7 +52,7 @@ export function respondersOf(generation: () => Generation, clock: Clock): Respon
   };
 }
 
-function failedPeople(generation: Generation, alert: Alert): readonly string[] {
+function failedPeople(generation: OnCallGeneration, alert: Alert): readonly string[] {
   const groups = new GroupReader(generation);
   return groups.of(alert.labels).flatMap(({ group: { route, key, failures } }) => {
     const rejected = groups
@@ -63,7 +66,7 @@ function failedPeople(generation: Generation, alert: Alert): readonly string[] {
   });
 }
 
-function pagesOf(generation: Generation, alert: Alert): readonly Page[] {
+function pagesOf(generation: OnCallGeneration, alert: Alert): readonly Page[] {
   const groups = new GroupReader(generation);
   return groups.of(alert.labels).flatMap(({ group: { route, key } }) => {
     const method = groups.recipients.stepOf(route.options.receiver)?.method;

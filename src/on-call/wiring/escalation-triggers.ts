@@ -1,17 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { TimeSlices } from '../base/time-slices.ts';
-import { WatchedClock } from '../base/time/watched-clock.ts';
-import { ClusterConnection } from '../cluster/cluster-connection.ts';
-import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import { EscalationRequests } from '../on-call/escalation/escalation-requests.ts';
-import { IncidentRecords } from '../on-call/escalation/incident-records.ts';
-import { Router } from './router.ts';
+import { TimeSlices } from '../../base/time-slices.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
+import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { EscalationRequests } from '../escalation/escalation-requests.ts';
+import { IncidentRecords } from '../escalation/incident-records.ts';
+import { Router } from '../../generation/router.ts';
+import type { OnCallGeneration } from '../readers/on-call-generation.ts';
 
 /** Passes records and clock steps to the incidents of the active generation. */
 @Injectable()
 export class EscalationTriggers {
   constructor(
-    router: Router,
+    router: Router<OnCallGeneration>,
     records: IncidentRecords,
     requests: EscalationRequests,
     acknowledgements: Acknowledgements,

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { Clock } from '../base/clock.ts';
-import { Calls } from '../notify/calls/calls.ts';
-import { Router } from './router.ts';
+import { Clock } from '../../base/clock.ts';
+import { Calls } from '../../notify/calls/calls.ts';
+import { Router } from '../../generation/router.ts';
+import type { OnCallGeneration } from '../readers/on-call-generation.ts';
 
 /** A callback can arrive before the call's notification log entries are written. Also batches the records of a peer. */
 const DELAY_MS = 500;
@@ -12,7 +13,7 @@ export class CallTriggers {
   readonly #changed = new Set<string>();
 
   constructor(
-    private readonly router: Router,
+    private readonly router: Router<OnCallGeneration>,
     private readonly calls: Calls,
     clock: Clock,
   ) {

@@ -1,27 +1,30 @@
-import type { Alert } from '../alerts/alert.ts';
-import type { Steps } from '../base/time-slices.ts';
-import type { Cancellation } from '../contract/timeline.ts';
-import type { LabelSet } from '../labels/label-set.ts';
-import type { Pairs } from '../labels/pairs.ts';
-import type { FlushPreview } from '../notify/flush.ts';
-import type { FlushStep } from '../notify/paging.ts';
-import { hasNotified, type LogEvidence } from '../notify/flush-trace.ts';
-import { groupId } from '../routing/tree/group-id.ts';
-import type { AttemptInProgress } from '../notify/attempts/send-states.ts';
-import type { Integration } from '../notify/notifier.ts';
+import type { Alert } from '../../alerts/alert.ts';
+import type { Steps } from '../../base/time-slices.ts';
+import type { Cancellation } from '../../contract/timeline.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { Pairs } from '../../labels/pairs.ts';
+import type { FlushPreview } from '../../notify/flush.ts';
+import type { FlushStep } from '../../notify/paging.ts';
+import { hasNotified, type LogEvidence } from '../../notify/flush-trace.ts';
+import { groupId } from '../../routing/tree/group-id.ts';
+import type { AttemptInProgress } from '../../notify/attempts/send-states.ts';
+import type { Integration } from '../../notify/notifier.ts';
 import type {
   EscalationView,
   Forecasts,
   UpcomingEscalation,
-} from '../on-call/escalation/escalation-view.ts';
-import type { HeldByOthers, Responder } from '../on-call/escalation/holders.ts';
-import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
-import { type DeliveryProblem, deliveryProblems } from '../routing/dispatch/delivery-problems.ts';
-import type { LiveGroup } from '../routing/dispatch/live-group.ts';
-import type { Generation } from './generation.ts';
+} from '../escalation/escalation-view.ts';
+import type { HeldByOthers, Responder } from '../escalation/holders.ts';
+import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
+import {
+  type DeliveryProblem,
+  deliveryProblems,
+} from '../../routing/dispatch/delivery-problems.ts';
+import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import { RecipientReader } from './recipient-reader.ts';
-import { RouteReader } from './route-reader.ts';
-import type { Route } from '../routing/tree/route.ts';
+import { RouteReader } from '../../generation/route-reader.ts';
+import type { Route } from '../../routing/tree/route.ts';
+import type { OnCallGeneration } from './on-call-generation.ts';
 
 export function idOf({ group }: Pick<LiveGroup, 'group'>): string {
   return groupId(group.route.id, group.key);
@@ -31,9 +34,9 @@ export function idOf({ group }: Pick<LiveGroup, 'group'>): string {
 export class GroupReader {
   readonly routes: RouteReader;
   readonly recipients: RecipientReader;
-  readonly #generation: Generation;
+  readonly #generation: OnCallGeneration;
 
-  constructor(generation: Generation) {
+  constructor(generation: OnCallGeneration) {
     this.routes = new RouteReader(generation);
     this.recipients = new RecipientReader(generation);
     this.#generation = generation;
@@ -66,11 +69,6 @@ export class GroupReader {
   /** The groups that contain an alert. */
   of(labels: LabelSet): readonly LiveGroup[] {
     return this.#generation.dispatcher.groupsOf(labels);
-  }
-
-  /** The route's labels, rendered for the group's current alerts. */
-  routeLabels(group: AggregationGroup): Pairs {
-    return this.#generation.dispatcher.routeLabels(group);
   }
 
   /** Predicts the next flush of a group, assuming that nothing changes until then. */

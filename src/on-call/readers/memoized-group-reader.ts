@@ -1,10 +1,10 @@
-import type { Steps } from '../base/time-slices.ts';
-import type { LabelSet } from '../labels/label-set.ts';
-import type { FlushPreview } from '../notify/flush.ts';
-import type { Forecasts, UpcomingEscalation } from '../on-call/escalation/escalation-view.ts';
-import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
-import type { DeliveryProblem } from '../routing/dispatch/delivery-problems.ts';
-import type { LiveGroup } from '../routing/dispatch/live-group.ts';
+import type { Steps } from '../../base/time-slices.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { FlushPreview } from '../../notify/flush.ts';
+import type { Forecasts, UpcomingEscalation } from '../escalation/escalation-view.ts';
+import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
+import type { DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
+import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import { GroupReader } from './group-reader.ts';
 
 /** For one request that asks about many alerts of a group: each of these answers costs a dry run of its whole flush or incident. */
