@@ -8,8 +8,8 @@ import type { Subject } from '../pending-notification.ts';
 import type { SendStates } from './send-states.ts';
 
 /**
- * A key is replaced after this many unknown outcomes: a receiver can replay a 502 or 504, or block a key whose first request
- * hangs.
+ * A receiver can replay a 502 or 504, or block a key whose first request hangs, so a key is replaced after this many unknown
+ * outcomes. Spec: idempotency.spec.ts.
  */
 const MAX_REQUESTS_PER_KEY = 3;
 

@@ -48,11 +48,11 @@ export function replacementKey(key: string, random: Random): string {
 }
 
 function predecessorOf(last: LogEntry | undefined, { nowMs, route }: Subject['flush']): string {
-  // Chaining gives the third of the unconfirmed attempts A, B, A a new key.
+  // Chaining gives the third of the unconfirmed attempts A, B, A a new key. Spec: unknown-outcome.spec.ts.
   if (last?.unconfirmed !== undefined) return last.unconfirmed.key;
   const sent = confirmedEntry(last);
   if (sent !== undefined && sent.expiresAtMs > nowMs) return `entry ${sent.delivery.sentNs}`;
-  // An entry outlives this period, so an alert that outlasts its entry does not reuse its first key.
+  // An alert may outlast its entry, which outlives this period. It then gets a new key. Spec: unknown-outcome.spec.ts.
   return `period ${Math.floor(nowMs / Math.min(route.repeatIntervalMs, MAX_PERIOD_MS))}`;
 }
 

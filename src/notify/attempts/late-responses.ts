@@ -3,7 +3,10 @@ import type { PendingNotification, Subject } from '../pending-notification.ts';
 import type { AwaitedRequest, LateAttempt, LateResult, SendStates } from './send-states.ts';
 import type { WaitBudget } from './wait-budget.ts';
 
-/** The longest time that a hanging request delays the group's next notification. Applies to a `LateAttempt` only after a reload. */
+/**
+ * The longest time that a hanging request delays the group's next notification. Applies to a `LateAttempt` only after a reload.
+ * Spec: digest.spec.ts.
+ */
 const MAX_WAIT_MS = 30_000;
 /** For how long the group's next flush, which may be waiting for its peers, reports the result of a late attempt. */
 const RESULT_TTL_MS = 300_000;
@@ -47,7 +50,7 @@ export function waitForResponse(
   clock: Clock,
 ): Promise<void> {
   const nowMs = clock.monotonic();
-  // A reload may have replaced the server that hangs.
+  // A reload may have replaced the server that hangs, so the wait gets a limit. Spec: slow-receivers.spec.ts.
   if (awaited.attempt?.pending.target !== target)
     awaited.untilMs = Math.min(awaited.untilMs, nowMs + MAX_WAIT_MS);
   const leftMs = Math.ceil(awaited.untilMs - nowMs);

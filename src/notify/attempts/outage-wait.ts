@@ -12,6 +12,7 @@ type Sender = Pick<AttemptSender, 'attempts' | 'claim'>;
  *
  * While a peer keeps retrying, a follower delays its first attempt during the outage, and repeats its peer wait afterwards.
  * Both waits end before the deadline of the `WaitBudget`, because only this replica may be able to reach the destination.
+ * Spec: outage-wait.spec.ts.
  */
 export class OutageWait {
   readonly #pending: PendingNotification;

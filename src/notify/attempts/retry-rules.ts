@@ -22,7 +22,7 @@ export function isRetryable(failure: SendFailure): boolean {
   return failure.retry || isRateLimited(failure);
 }
 
-/** Whether the request was dropped unsent after a process suspension. This is not a failure of the service. */
+/** Whether a process suspension left the request unsent. The service has not failed. Spec: delivery/destinations.spec.ts. */
 export function isOverdue(result: SendResult): boolean {
   return result.kind === 'failed' && result.isOverdue === true;
 }

@@ -4,8 +4,8 @@ import { type FlushRun, RESPONSE_MS } from '../flush-run.ts';
 const MAX_WAIT_MS = 60_000;
 
 /**
- * The time that a notification may spend, before an attempt, on waits that only prevent duplicates: for unread
- * messages, for the peers' responses, and for a request that is in flight. Once it is spent, the attempt is made.
+ * The time that a notification may spend, before an attempt, on waits that only prevent duplicates: for unread messages, for
+ * the peers' responses, and for a request that is in flight. Once it is spent, the attempt is made. Spec: wait.spec.ts.
  */
 export class WaitBudget {
   readonly #run: FlushRun;
@@ -47,6 +47,7 @@ export class WaitBudget {
   ): Promise<T | undefined> {
     if (this.isSpent) return undefined;
     // A pause has outlasted the flush, whose overdue timeout would end the wait before any message is read.
+    // Plan: paused-replica-sends-old-sms.
     if (this.#run.deadlineMs <= this.#clock.monotonic()) this.#run.allow(RESPONSE_MS, this.#clock);
     const spent = new AbortController();
     const endMs = this.#clock.monotonic() + this.#leftMs;
@@ -55,7 +56,7 @@ export class WaitBudget {
       spent.abort();
     };
     const timer = this.#clock.after(this.#leftMs, onSpent);
-    // In a process that lags, overdue timers fire in any order.
+    // In a process that lags, the flush's timeout may fire before the budget's timer. Spec: wait.spec.ts.
     const unsubscribe = this.#isRetry ? undefined : this.#run.beforeTimeout(onSpent);
     const result = await wait(AbortSignal.any([canceled, spent.signal]));
     timer.cancel();

@@ -49,7 +49,7 @@ export type CallReport = Readonly<z.infer<typeof reportSchema>>;
 const REPORT_FORMAT: RecordFormat<CallReport> = {
   name: 'call-report',
   key: ({ id }) => id,
-  // The version is the outcome's rank, so that the order in which callbacks arrive has no effect.
+  // Callbacks can repeat or arrive in any order, so the version is the outcome's rank. Spec: call-outcomes.spec.ts.
   versionNs: ({ outcome }) => BigInt(CALL_OUTCOMES.indexOf(outcome)),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(reportSchema, { isCanonical: true }),

@@ -18,8 +18,8 @@ const REPLY_MS = 15_000;
 /** The pause after a call that found the line busy. */
 const REDIAL_AFTER_MS = 15_000;
 /**
- * Limits the redials of a busy line, because many phones report a declined call as busy. Further attempts wait for regular
- * flushes.
+ * Many phones report a declined call as busy, so the redials are limited. Further attempts wait for regular flushes.
+ * Spec: call-outcomes.spec.ts.
  */
 const MAX_REDIALS = 3;
 /** The shortest pause before a regular flush repeats a call that did not ring, and between calls to a line that stays busy. */
@@ -114,7 +114,10 @@ export class Calls {
     return Math.round(this.clock.now() + this.#endOf(last) - this.clock.monotonic());
   }
 
-  /** When the call ends or ended, on the monotonic clock. */
+  /**
+   * When the call ends or ended, on the monotonic clock. If its status callback is lost, a key press or `MAX_CALL_MS` frees the
+   * line. Spec: call-outcomes.spec.ts.
+   */
   #endOf(call: PhoneLine): number {
     const report = this.#reports.get(call.callId);
     const press = this.#reports.get(answerIdOfCall(call.callId));

@@ -1,4 +1,7 @@
-/** Caps a requested pause: its time can be that of a daily quota. A service that still refuses renews it. */
+/**
+ * A service may ask for a pause until its daily quota resets, so pauses are capped. If it still rejects requests, it renews the
+ * pause. Spec: destinations.spec.ts.
+ */
 const MAX_PAUSE_MS = 60_000;
 /** The measured rate doubles in this time, because the limit may have ended. */
 const HALF_LIFE_MS = 30_000;
@@ -8,7 +11,7 @@ const EXPIRY_MS = 600_000;
 const SAMPLE_MS = 10_000;
 /** During slow start, in-flight attempts are presumed to hang after this long without a start or a rejection. */
 const STALL_MS = 1000;
-/** A service that pauses longer than this after a single accepted request may allow no burst. */
+/** A longer pause after one accepted request suggests a limit without bursts. Spec: adaptive-rate-limiter.spec.ts. */
 const LONG_PAUSE_MS = 5000;
 /** The gaps between its next requests start at `LONG_PAUSE_MS` times this, and shrink by it: 20 seconds in all. */
 const GAP_FACTOR = 0.8;
@@ -25,10 +28,10 @@ interface ClosedWindow extends Window {
 }
 
 /**
- * Follows a service's rate-limit responses. After each pause comes a slow start: one request at a time, and then as many
- * as the service has accepted. Without a burst, that would admit one request per pause, so the slow start then also has
- * shrinking gaps. The measured rate only decides on digests. Spacing requests by it would delay them after the limit has
- * ended, which only a request can reveal. Times are monotonic.
+ * Follows a service's rate-limit responses. After each pause comes a slow start: one request at a time, and then as many as the
+ * service has accepted. Without a burst, that would admit one request per pause, so the slow start then also has shrinking
+ * gaps. The measured rate only decides on digests. Spacing requests by it would delay them after the limit has ended, which
+ * only a request can reveal. Times are monotonic. Plan: spacing-outlasts-a-rate-limit.
  */
 export class AdaptiveRateLimiter {
   #previous: ClosedWindow | undefined;

@@ -61,6 +61,7 @@ export class Destinations implements DestinationQueues {
 
   queuedUntilMs({ minInterval, isCall }: Integration, sinceMs: number): number {
     // A waiting call is dropped if its alerts resolve, so only its fallback would report them.
+    // Spec: scenarios/min-interval.spec.ts.
     if (minInterval === undefined || isCall === true) return -Infinity;
     const { reservations, clock } = this.#deps;
     const endMs = wallTimeOf(reservations.of(minInterval.destinationKey).acceptedUntilMs, clock);
@@ -137,6 +138,6 @@ function priorityOf(
   isEdit: boolean,
 ): Priority {
   if (!alerts.some(({ status }) => status === 'firing')) return sendResolved ? 'update' : 'missed';
-  // Edits cannot be combined, so a backlog of them would delay the first message of other groups.
+  // Edits cannot be combined, so a backlog of them would delay the first message of other groups. Spec: digest.spec.ts.
   return isEdit ? 'update' : 'page';
 }

@@ -47,8 +47,8 @@ export class Digest {
   }
 
   /**
-   * Sends the digest and passes the result to its members. Uses the flush that started last, because its deadline is the
-   * latest.
+   * Sends the digest in the flush that started last, because its deadline is the latest. If the message is full, the groups
+   * that it omits get no result, and wait for the next one. Spec: digest.spec.ts.
    */
   async #send(first: Member, others: readonly Member[]): Promise<void> {
     const { notification, send } = others.reduce(

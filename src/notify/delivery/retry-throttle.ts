@@ -4,7 +4,7 @@ import { RETRY_BACKOFF } from '../attempts/retry-rules.ts';
 
 /** Number of backoff schedules that the failed groups of a destination share. */
 export const RETRY_SCHEDULES = 8;
-/** Upper limit on the throttle's delay, so that a retry is not stuck behind groups that always fail. */
+/** Groups that always fail could keep a retry waiting, so the delay is limited. Spec: destinations.spec.ts. */
 const MAX_DELAY_MS = RETRY_BACKOFF.maxMs;
 
 interface Schedule {

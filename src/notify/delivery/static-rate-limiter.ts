@@ -37,14 +37,14 @@ export class StaticRateLimiter {
     this.#lastStartMs = nowMs;
   }
 
-  /** Undoes a start that sent nothing, unless a later one has been scheduled after it. */
+  /** Undoes a start that sent nothing, as after a silence, unless a later one follows it. Spec: destinations.spec.ts. */
   refund(startedMs: number): void {
     if (startedMs === this.#lastStartMs) this.#dueMs -= this.#share.everyMs;
   }
 
   /**
-   * This replica's share of the rate limit. Groups are spread evenly over replicas. The connection limit is per client
-   * address, so it is not divided.
+   * This replica's share of the rate limit. Groups are spread evenly over replicas. The connection limit is per client address,
+   * so it is not divided. Spec: destinations.spec.ts.
    */
   get #share(): Pick<RateLimit, 'burst' | 'everyMs'> {
     const { burst, everyMs } = this.#limit;

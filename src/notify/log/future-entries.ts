@@ -4,9 +4,9 @@ import { type LogRecord, msToNs } from '../../state/records/records.ts';
 const MAX_SKEW_MS = 60_000;
 
 /**
- * Backdates stored entries that were written by a clock that was ahead. They would otherwise replace
- * what peers have logged while this replica was down. No stored entry is newer than the previous
- * process's last write, `lastWriteMs`.
+ * Backdates stored entries that were written by a clock that was ahead. They would otherwise replace what peers have logged
+ * while this replica was down. No stored entry is newer than the previous process's last write, `lastWriteMs`.
+ * Spec: returning-replica.spec.ts.
  */
 export function backdateFutureEntries(
   records: readonly LogRecord[],

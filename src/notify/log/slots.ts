@@ -1,6 +1,6 @@
-// The log is keyed by an index, which in Alertmanager is the integration's position in its list. Here it is a slot: it starts
-// as the position, and then stays with the entry's owner when the list is edited. Nothing is written to move an entry, so
-// replicas with different lists, and requests in flight during a reload, all use the same one.
+// Alertmanager keys the log by an integration's position, so an edit of the list hands its entry to another. A slot starts as
+// the position, and then stays with the entry's owner. Nothing is written to move an entry, so replicas with different lists,
+// and requests in flight, all use the same one. Plan: added-webhook-leaves-the-others-their-entries.
 import type { LogEntry } from './log-entry.ts';
 import { type EntryOwner, NOTES } from './notes.ts';
 

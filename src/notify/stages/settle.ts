@@ -3,8 +3,9 @@ import type { MuteResult } from './mute.ts';
 import type { DueFlush } from '../pending-notification.ts';
 
 /**
- * Updates a flush with `current`, the group's alerts after settling. A starting replica flushes the alerts from its disk,
- * and learns only while it catches up that some ended during the downtime. Those that ended after the flush began stay due.
+ * Updates a flush with `current`, the group's alerts after settling. A starting replica flushes the alerts from its disk, and
+ * learns only while it catches up that some ended during the downtime. Those that ended after the flush began stay due.
+ * Spec: peer-resolutions.spec.ts.
  */
 export function afterSettling(
   { flush, unmutedAtFlush, before }: DueFlush,

@@ -1,5 +1,6 @@
 // Reads the log entries of release 0.8.0, which logs a carried-over alert as firing even if no later flush closes the entry.
 // Such an entry would suppress the alert's next firing, so the entries of later releases have a note that tells them apart.
+// Spec: min-interval-flapping.spec.ts.
 import { type Alert, firingSinceOf, TIME_TOLERANCE_MS } from '../../../alerts/alert.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
 import { hasHash } from '../hash-list.ts';
