@@ -6,8 +6,7 @@ const layers = [
   ['cli', 'web'],
   ['api'],
   ['on-call/responding'],
-  // The use cases write the audit log, so it names no HTTP type.
-  ['api/audit'],
+  ['audit'],
   ['config'],
   ['access', 'explain'],
   ['history/event-recorder'],

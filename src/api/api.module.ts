@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AccessApiModule } from './access/access.module.ts';
 import { AckPageModule } from './ack/ack.module.ts';
-import { ButtonsModule } from './buttons/buttons.module.ts';
+import { ButtonsModule } from '../on-call/responding/buttons/buttons.module.ts';
 import { AcknowledgementsApiModule } from './ext/acknowledgements/acknowledgements.module.ts';
 import { AlertsApiModule } from './ext/alerts/alerts.module.ts';
 import { AuditApiModule } from './ext/audit/audit.module.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { authorOf } from '../api/audit/author-header.ts';
+import { authorOf } from '../api/access/author-header.ts';
 import { authorHeader } from './author-header.ts';
 
 describe('authorHeader', () => {

@@ -1,5 +1,9 @@
 // The responses of the schedules API, computed from the configuration files. Only a server knows the overrides.
-import { conflictsField, scheduleState, shiftViews } from '../api/ext/schedules/schedule-views.ts';
+import {
+  conflictsField,
+  scheduleState,
+  shiftViews,
+} from '../on-call/responding/schedules/schedule-views.ts';
 import { DAY_MS } from '../base/duration.ts';
 import { machineZone } from '../go/zones/machine-zone.ts';
 import { readTextFile } from '../base/node/text-file.ts';

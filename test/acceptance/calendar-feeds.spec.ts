@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import ICAL from 'ical.js';
-import { renderFeed } from '../../src/api/ext/schedules/feed.ts';
+import { renderFeed } from '../../src/on-call/responding/schedules/feed.ts';
 import { DAY_MS, HOUR_MS } from '../../src/base/duration.ts';
 import { finish } from '../../src/base/time-slices.ts';
 import { UTC } from '../../src/go/zones/location.ts';

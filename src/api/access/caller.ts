@@ -12,7 +12,7 @@ import { messageOf } from '../../base/errors.ts';
 import { createMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
 import type { MatcherRecord } from '../../state/records/records.ts';
 import { clientAddress } from '../http/client-address.ts';
-import { authorOf } from '../audit/author-header.ts';
+import { authorOf } from './author-header.ts';
 import type { ApiError } from '../http/api-error.ts';
 
 /** A request that has passed `AccessGuard`. */

@@ -7,7 +7,10 @@ import { StorageStatus } from '../storage-status.ts';
 import type { FormValues } from './form.ts';
 import { LinkAcknowledgements } from './link-acknowledgements.ts';
 import { LinkEscalations } from './link-escalations.ts';
-import { type LinkedAlerts, LinkedAlertsLookup } from './linked-alerts.ts';
+import {
+  type LinkedAlerts,
+  LinkedAlertsLookup,
+} from '../../on-call/responding/answers/linked-alerts.ts';
 import type { AckSubject } from './page.ts';
 
 /** Collects the state that the acknowledgement page shows. */

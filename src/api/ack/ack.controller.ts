@@ -9,7 +9,7 @@ import type { QueryValues } from '../http/query-string.ts';
 import { AckResponses, LINK_HEADERS } from './ack-responses.ts';
 import { AckSubjects } from './ack-subjects.ts';
 import { AnswersService, isKeyPress } from './answers.service.ts';
-import { CheckConfirmations } from './check-confirmations.ts';
+import { CheckConfirmations } from '../../on-call/responding/answers/check-confirmations.ts';
 import { readForm } from './form.ts';
 import { LinkReader } from './link-reader.ts';
 import { LinkResults } from './link-results.ts';

@@ -4,7 +4,7 @@ import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import { STATE_OF } from '../../explain/alert-states.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import type { LinkedAlerts } from './linked-alerts.ts';
+import type { LinkedAlerts } from '../../on-call/responding/answers/linked-alerts.ts';
 import { type Markup, markup } from './markup.ts';
 import { type AckTexts, formatElapsed } from './texts.ts';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Counter, Registry } from '@prometheus-io/client';
-import { type Answer, ANSWER_STATUS } from './answer.ts';
+import { type Answer, ANSWER_STATUS } from '../../on-call/responding/answers/answer.ts';
 
 @Injectable()
 export class AnswersMetrics {

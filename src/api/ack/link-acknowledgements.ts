@@ -12,9 +12,9 @@ import { requestIdOf } from '../../on-call/acknowledgements/repeated-request.ts'
 import { hasApplied } from '../../on-call/acknowledgements/updates.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { Acknowledger } from '../../on-call/responding/acknowledger.ts';
-import type { AuditedCaller } from '../audit/audit.ts';
+import type { AuditedCaller } from '../../audit/audit.ts';
 import type { Outcome, SubmittedForm } from './form.ts';
-import type { LinkedAlerts } from './linked-alerts.ts';
+import type { LinkedAlerts } from '../../on-call/responding/answers/linked-alerts.ts';
 import type { AckSubject, Notice } from './page.ts';
 
 type AcknowledgementsView = Pick<

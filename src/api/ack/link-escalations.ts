@@ -3,10 +3,10 @@ import type { Alert } from '../../alerts/alert.ts';
 import { CodedError } from '../../base/errors.ts';
 import { type EscalationPreview, MAX_ESCALATED_ALERTS } from '../../contract/incident-actions.ts';
 import { targetId } from '../../on-call/escalation/targets.ts';
-import type { AuditedCaller } from '../audit/audit.ts';
-import { EscalationsService } from '../ext/incident-actions/escalations.service.ts';
+import type { AuditedCaller } from '../../audit/audit.ts';
+import { EscalationsService } from '../../on-call/responding/incidents/escalations.service.ts';
 import type { Outcome, SubmittedForm } from './form.ts';
-import type { LinkedAlerts } from './linked-alerts.ts';
+import type { LinkedAlerts } from '../../on-call/responding/answers/linked-alerts.ts';
 import type { ReassignmentChoice } from './escalation-forms.ts';
 
 /** "Escalate now" and "Reassign" on the page behind an acknowledgement link. */

@@ -4,7 +4,10 @@ import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import { linkedPerson } from '../../on-call/acknowledgements/with-ack-link.ts';
 import type { QueryValues } from '../http/query-string.ts';
-import { type LinkedAlerts, LinkedAlertsLookup } from './linked-alerts.ts';
+import {
+  type LinkedAlerts,
+  LinkedAlertsLookup,
+} from '../../on-call/responding/answers/linked-alerts.ts';
 
 /** Looks up the alerts and the person that an acknowledgement link refers to. */
 @Injectable()

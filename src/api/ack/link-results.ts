@@ -2,15 +2,15 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../../base/clock.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import type { QueryValues } from '../http/query-string.ts';
-import { CheckConfirmations } from './check-confirmations.ts';
+import { CheckConfirmations } from '../../on-call/responding/answers/check-confirmations.ts';
 import type { SubmittedForm } from './form.ts';
 import { LinkAcknowledgements } from './link-acknowledgements.ts';
 import { LinkEscalations } from './link-escalations.ts';
 import { LinkPages } from './link-pages.ts';
 import { LinkReader } from './link-reader.ts';
-import type { LinkedAlerts } from './linked-alerts.ts';
+import type { LinkedAlerts } from '../../on-call/responding/answers/linked-alerts.ts';
 import type { AckSubject, Notice } from './page.ts';
-import { awaitReplication } from './replication-wait.ts';
+import { awaitReplication } from '../../on-call/responding/answers/replication-wait.ts';
 
 /** The redirect after a submission can reach another replica, so its query names the change that the page must show. */
 @Injectable()

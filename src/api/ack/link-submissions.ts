@@ -7,7 +7,7 @@ import type { Outcome, SubmittedForm } from './form.ts';
 import { LinkAcknowledgements } from './link-acknowledgements.ts';
 import { LinkEscalations } from './link-escalations.ts';
 import { LinkPages } from './link-pages.ts';
-import type { LinkedAlerts } from './linked-alerts.ts';
+import type { LinkedAlerts } from '../../on-call/responding/answers/linked-alerts.ts';
 
 /** Runs the action of the button that submitted the form. */
 @Injectable()

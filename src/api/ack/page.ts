@@ -18,7 +18,7 @@ import {
 } from './escalation-forms.ts';
 import { MAX_COMMENT_LENGTH } from './form.ts';
 import { htmlDocument, nameField, unsavedWarning } from './layout.ts';
-import type { EndedAlerts } from './linked-alerts.ts';
+import type { EndedAlerts } from '../../on-call/responding/answers/linked-alerts.ts';
 import { type Markup, markup } from './markup.ts';
 import {
   acknowledgeForm,

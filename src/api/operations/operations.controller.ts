@@ -8,7 +8,7 @@ import { ConfigReloader } from '../../config/reloader.ts';
 import { printMetrics } from '../../telemetry/print-metrics.ts';
 import type { Caller } from '../access/caller.ts';
 import { CurrentCaller } from '../access/current-caller.decorator.ts';
-import { Audit } from '../audit/audit.ts';
+import { Audit } from '../../audit/audit.ts';
 import { IGNORED_BODY } from '../http/body-limits.ts';
 import { Endpoint } from '../http/endpoint.ts';
 

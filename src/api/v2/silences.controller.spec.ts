@@ -11,7 +11,7 @@ import { createMatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import type { PlannedSilenceReconciler } from '../../muting/planned-silences/reconciler.ts';
 import { openSilences, type SilencesOptions } from '../../muting/silences/testing/a-silence.ts';
 import { Caller, type CallerOptions } from '../access/caller.ts';
-import { Audit } from '../audit/audit.ts';
+import { Audit } from '../../audit/audit.ts';
 import type { AuditDetail } from '../../contract/audit.ts';
 import { ApiError } from '../http/api-error.ts';
 import { SilenceAuthorizer } from './silence-authorizer.ts';

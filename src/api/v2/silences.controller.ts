@@ -20,7 +20,7 @@ import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import type { Caller } from '../access/caller.ts';
 import { CurrentCaller } from '../access/current-caller.decorator.ts';
-import { Audit } from '../audit/audit.ts';
+import { Audit } from '../../audit/audit.ts';
 import { ApiError } from '../http/api-error.ts';
 import { MESSAGE_BODY } from '../http/body-limits.ts';
 import { Endpoint } from '../http/endpoint.ts';

@@ -5,7 +5,7 @@ import { LabelsModule } from '../../labels/labels.module.ts';
 import { PlannedSilencesModule } from '../../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../../muting/silences/silences.module.ts';
 import { GenerationModule } from '../../generation/generation.module.ts';
-import { AuditModule } from '../audit/audit.module.ts';
+import { AuditModule } from '../../audit/audit.module.ts';
 import { ServerInfoModule } from '../server-info.module.ts';
 import { AlertsController } from './alerts.controller.ts';
 import { GeneralController } from './general.controller.ts';

@@ -5,7 +5,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import { MemoryDisk } from '../../state/testing/memory-store.ts';
-import { ButtonConnections } from '../../api/buttons/button-connections.ts';
+import { ButtonConnections } from '../../on-call/responding/buttons/button-connections.ts';
 
 const FILES = {
   main: '{ route: { receiver: ops }, receivers: [{ name: ops }] }',

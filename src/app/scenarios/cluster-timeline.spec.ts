@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { SourceIntake } from '../../alerts/sources/source-intake.ts';
 import { zabbix } from '../../alerts/sources/testing/messages.ts';
-import { Audit } from '../../api/audit/audit.ts';
+import { Audit } from '../../audit/audit.ts';
 import { ANY_AUDIT, ANY_FLUSH, HistoryService } from '../../explain/history/history.service.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { memoryHistory } from '../../history/memory-history.ts';

@@ -1,7 +1,7 @@
 // Two teams that reassign alerts to each other, on replicas with virtual time.
 import type { Caller } from '../../api/access/caller.ts';
 import { AnswersService } from '../../api/ack/answers.service.ts';
-import { PressHandler } from '../../api/buttons/press-handler.ts';
+import { PressHandler } from '../../on-call/responding/buttons/press-handler.ts';
 import { AcknowledgementsController } from '../../api/ext/acknowledgements/acknowledgements.controller.ts';
 import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
 import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Permissions } from '../../access/permissions.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
-import type { AuditedCaller } from '../../api/audit/audit.ts';
+import type { AuditedCaller } from '../../audit/audit.ts';
 import { Clock } from '../../base/clock.ts';
 import { RejectedChange } from '../../base/errors.ts';
 import type {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
-import { Audit, type AuditedCaller } from '../../api/audit/audit.ts';
+import { Audit, type AuditedCaller } from '../../audit/audit.ts';
 import { Clock } from '../../base/clock.ts';
 import { RejectedChange } from '../../base/errors.ts';
 import { formatRfc3339Millis } from '../../base/time/time-format.ts';

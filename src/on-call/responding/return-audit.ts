@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Audit } from '../../api/audit/audit.ts';
+import { Audit } from '../../audit/audit.ts';
 import { Clock } from '../../base/clock.ts';
 import { Logger } from '../../base/logger.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../../base/time-slices.ts';

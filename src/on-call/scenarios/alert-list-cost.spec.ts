@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
 import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
-import { EscalationPlanner } from '../../api/ext/incident-actions/escalation-planner.ts';
+import { EscalationPlanner } from '../responding/incidents/escalation-planner.ts';
 import { Engine } from '../../app/testing/engine.ts';
 import { HOUR_MS } from '../../base/duration.ts';
 import { finish } from '../../base/time-slices.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { PressHandler } from '../../api/buttons/press-handler.ts';
+import { PressHandler } from '../responding/buttons/press-handler.ts';
 import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Secret } from '../../base/secret.ts';

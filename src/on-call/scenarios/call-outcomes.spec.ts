@@ -3,7 +3,7 @@ import type { Alert } from '../../alerts/alert.ts';
 import type { Caller } from '../../api/access/caller.ts';
 import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
 import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
-import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
+import { EscalationsService } from '../responding/incidents/escalations.service.ts';
 import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import type { Behavior } from '../../app/testing/mock-twilio.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';

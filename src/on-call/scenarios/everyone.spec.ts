@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Caller } from '../../api/access/caller.ts';
-import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
+import { EscalationsService } from '../responding/incidents/escalations.service.ts';
 import { Engine } from '../../app/testing/engine.ts';
 import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';

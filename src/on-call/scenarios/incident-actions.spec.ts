@@ -5,7 +5,7 @@ import { SourceIntake } from '../../alerts/sources/source-intake.ts';
 import { Caller, type CallerOptions } from '../../api/access/caller.ts';
 import { readForm } from '../../api/ack/form.ts';
 import { LinkEscalations } from '../../api/ack/link-escalations.ts';
-import type { LinkedAlerts } from '../../api/ack/linked-alerts.ts';
+import type { LinkedAlerts } from '../responding/answers/linked-alerts.ts';
 import { EscalationsController } from '../../api/ext/incident-actions/escalations.controller.ts';
 import { PagesController } from '../../api/ext/incident-actions/pages.controller.ts';
 import { ApiError } from '../../api/http/api-error.ts';

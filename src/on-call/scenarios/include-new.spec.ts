@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import type { Caller } from '../../api/access/caller.ts';
-import { PagesService } from '../../api/ext/incident-actions/pages.service.ts';
+import { PagesService } from '../responding/incidents/pages.service.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';

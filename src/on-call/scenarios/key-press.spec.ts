@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Caller } from '../../api/access/caller.ts';
-import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
-import { PagesService } from '../../api/ext/incident-actions/pages.service.ts';
+import { EscalationsService } from '../responding/incidents/escalations.service.ts';
+import { PagesService } from '../responding/incidents/pages.service.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';

@@ -1,8 +1,8 @@
 // The work that a response or a page causes, and how much of it runs without a pause.
 import { beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Caller, type CallerOptions } from '../../api/access/caller.ts';
-import { Audit } from '../../api/audit/audit.ts';
-import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
+import { Audit } from '../../audit/audit.ts';
+import { EscalationsService } from '../responding/incidents/escalations.service.ts';
 import { ApiError } from '../../api/http/api-error.ts';
 import { Engine } from '../../app/testing/engine.ts';
 import { stub } from '../../base/testing/stub.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Caller } from '../../api/access/caller.ts';
-import type { Audit } from '../../api/audit/audit.ts';
-import type { FeedLinks } from '../../api/ext/schedules/feed-links.ts';
-import { PastDuties } from '../../api/ext/schedules/past-duties.ts';
-import { ScheduleChangesService } from '../../api/ext/schedules/schedule-changes.service.ts';
-import { SchedulesService } from '../../api/ext/schedules/schedules.service.ts';
+import type { Audit } from '../../audit/audit.ts';
+import type { FeedLinks } from '../responding/schedules/feed-links.ts';
+import { PastDuties } from '../responding/schedules/past-duties.ts';
+import { ScheduleChangesService } from '../responding/schedules/schedule-changes.service.ts';
+import { SchedulesService } from '../responding/schedules/schedules.service.ts';
 import { ErrorFilter } from '../../api/http/error.filter.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { Engine } from '../../app/testing/engine.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Caller } from '../../api/access/caller.ts';
-import { CheckConfirmations } from '../../api/ack/check-confirmations.ts';
-import type { Audit } from '../../api/audit/audit.ts';
-import { scheduleChecks, withChecks } from '../../api/ext/schedules/check-views.ts';
+import { CheckConfirmations } from '../responding/answers/check-confirmations.ts';
+import type { Audit } from '../../audit/audit.ts';
+import { scheduleChecks, withChecks } from '../responding/schedules/check-views.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { finish } from '../../base/time-slices.ts';

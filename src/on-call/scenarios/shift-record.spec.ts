@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { PastDuties } from '../../api/ext/schedules/past-duties.ts';
+import { PastDuties } from '../responding/schedules/past-duties.ts';
 import { reportCsv, toHours } from '../../api/ext/schedules/report-csv.ts';
-import { shiftViews } from '../../api/ext/schedules/schedule-views.ts';
+import { shiftViews } from '../responding/schedules/schedule-views.ts';
 import type { Application } from '../../app/lifecycle.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
 import { TestCluster } from '../../app/testing/test-cluster.ts';

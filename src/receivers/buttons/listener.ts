@@ -1,4 +1,4 @@
-// The interface between the adapters in `receivers/kinds` and the handling of presses in `api/buttons`.
+// The interface between the adapters in `receivers/kinds` and the handling of presses in `on-call/responding/buttons`.
 import type { HttpSenderDeps } from '../../go/http-client/create-http-sender.ts';
 import type { HttpSender } from '../../go/http-client/http-sender.ts';
 import type { HttpConfig } from '../../go/http-client/config/schema.ts';

@@ -2,7 +2,7 @@
 import { AlertStore } from '../../../src/alerts/alert-store.ts';
 import type { Alert } from '../../../src/alerts/alert.ts';
 import type { Caller } from '../../../src/api/access/caller.ts';
-import { EscalationsService } from '../../../src/api/ext/incident-actions/escalations.service.ts';
+import { EscalationsService } from '../../../src/on-call/responding/incidents/escalations.service.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../src/base/duration.ts';
 import { stub } from '../../../src/base/testing/stub.ts';
 import { acknowledge } from '../clients/api.ts';

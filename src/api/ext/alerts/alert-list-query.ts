@@ -13,9 +13,7 @@ import {
   textParam,
   timestampParam,
 } from '../common/query-params.ts';
-
-const SORT_ORDERS = ['severity', 'newest'] as const;
-export type SortOrder = (typeof SORT_ORDERS)[number];
+import { SORT_ORDERS, type SortOrder } from '../../../explain/sort-order.ts';
 
 /** The query parameters that select, group and sort alerts. */
 export const alertListQuery = z.object({

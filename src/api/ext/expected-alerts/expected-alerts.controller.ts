@@ -5,7 +5,7 @@ import { Clock } from '../../../base/clock.ts';
 import { parseLabelArguments } from '../../../labels/label-argument.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 import {
   type ExpectedAlertsResponse,
   expectedAlertsResponseSchema,

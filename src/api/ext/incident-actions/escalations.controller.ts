@@ -20,7 +20,7 @@ import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { invalid } from '../common/errors.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { EscalationsService } from './escalations.service.ts';
+import { EscalationsService } from '../../../on-call/responding/incidents/escalations.service.ts';
 
 const UNKNOWN_TARGET = 'No team or person has the name in `to`.';
 

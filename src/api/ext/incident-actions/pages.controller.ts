@@ -12,7 +12,7 @@ import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { PagesService } from './pages.service.ts';
+import { PagesService } from '../../../on-call/responding/incidents/pages.service.ts';
 
 const NOT_FOUND = 'The schedule does not exist, or has no `page_labels`.';
 

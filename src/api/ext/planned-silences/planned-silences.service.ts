@@ -14,7 +14,7 @@ import {
 } from '../../../muting/planned-silences/schema.ts';
 import type { Upcoming } from '../../../muting/planned-silences/upcoming.ts';
 import type { Caller } from '../../access/caller.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 import type { AuditedState } from '../../../contract/audit.ts';
 import type { PlannedSilenceView } from '../../../contract/planned-silences.ts';
 import { ApiError } from '../../http/api-error.ts';

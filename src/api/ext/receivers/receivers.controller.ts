@@ -10,7 +10,7 @@ import { ClusterReceiverHealth } from '../../../generation/cluster-receiver-heal
 import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 import type { AuditedState } from '../../../contract/audit.ts';
 import {
   type CallStatus,

@@ -11,7 +11,7 @@ import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { ScheduleChangesService } from './schedule-changes.service.ts';
+import { ScheduleChangesService } from '../../../on-call/responding/schedules/schedule-changes.service.ts';
 
 @ExtController('absences')
 export class AbsencesController {

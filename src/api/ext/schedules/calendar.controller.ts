@@ -6,8 +6,8 @@ import { AckLinks } from '../../../on-call/acknowledgements/links.ts';
 import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { Endpoint } from '../../http/endpoint.ts';
-import { FeedLinks } from './feed-links.ts';
-import { renderFeed } from './feed.ts';
+import { FeedLinks } from '../../../on-call/responding/schedules/feed-links.ts';
+import { renderFeed } from '../../../on-call/responding/schedules/feed.ts';
 
 /** The URL is a credential, so caches and search engines must not keep the response. */
 const HEADERS = {

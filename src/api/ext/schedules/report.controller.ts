@@ -18,7 +18,7 @@ import { invalid } from '../common/errors.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { singleParam, timestampParam, timeZoneParam } from '../common/query-params.ts';
 import { reportCsv } from './report-csv.ts';
-import { scheduleNamed } from './schedules.service.ts';
+import { scheduleNamed } from '../../../on-call/responding/schedules/schedules.service.ts';
 
 const DEFAULT_DAYS = 30;
 const CSV_HEADERS = {

@@ -23,8 +23,8 @@ import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { timestampParam } from '../common/query-params.ts';
-import { ScheduleChangesService } from './schedule-changes.service.ts';
-import { SchedulesService } from './schedules.service.ts';
+import { ScheduleChangesService } from '../../../on-call/responding/schedules/schedule-changes.service.ts';
+import { SchedulesService } from '../../../on-call/responding/schedules/schedules.service.ts';
 
 const listQuery = z.object({ at: timestampParam('The time to report on. Defaults to now.') });
 const shiftsQuery = z.object({

@@ -17,7 +17,7 @@ import { canUpdate, changesOnlyEnd } from '../../../muting/silences/update-rules
 import type { SilenceInput } from '../../../muting/silences/validate.ts';
 import { msToNs, nsToMs, type SilenceRecord } from '../../../state/records/records.ts';
 import type { Caller } from '../../access/caller.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { exceededMatcherLimit } from '../../v2/matcher-limits.ts';
 import { SilenceAuthorizer } from '../../v2/silence-authorizer.ts';

@@ -3,7 +3,7 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { PlannedSilencesModule } from '../../../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { AuditModule } from '../../audit/audit.module.ts';
+import { AuditModule } from '../../../audit/audit.module.ts';
 import { SilenceAuthorizer } from '../../v2/silence-authorizer.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';
 import { MachinesService } from './machines.service.ts';

@@ -14,7 +14,7 @@ import { relatedIn } from '../../../muting/silences/related.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
 import type { SilenceRecord } from '../../../state/records/records.ts';
 import type { Caller } from '../../access/caller.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 import {
   type ExpirePreview,
   type ExpireResponse,

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../../alerts/alert.ts';
 import { SourceIntake } from '../../../alerts/sources/source-intake.ts';
 import type { Caller } from '../../access/caller.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 
 @Injectable()
 export class SourceAlertsService {

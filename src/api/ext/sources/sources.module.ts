@@ -3,7 +3,7 @@ import { AlertsModule } from '../../../alerts/alerts.module.ts';
 import { SourcesModule } from '../../../alerts/sources/sources.module.ts';
 import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
-import { AuditModule } from '../../audit/audit.module.ts';
+import { AuditModule } from '../../../audit/audit.module.ts';
 import { AuthenticatedUsersModule } from '../../web-auth/authenticated-users.module.ts';
 import { SourceAlertsController } from './source-alerts.controller.ts';
 import { SourceAlertsService } from './source-alerts.service.ts';

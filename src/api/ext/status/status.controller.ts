@@ -17,7 +17,7 @@ import { Silences } from '../../../muting/silences/silences.ts';
 import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import type { DatabaseStatus } from '../../../state/shared/shared-state.ts';
 import { type StatusResponse, statusResponseSchema } from '../../../contract/status.ts';
-import { ButtonConnections } from '../../buttons/button-connections.ts';
+import { ButtonConnections } from '../../../on-call/responding/buttons/button-connections.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ServerInfo } from '../../server-info.ts';
 import { StorageStatus } from '../../storage-status.ts';

@@ -6,7 +6,7 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { HistoryModule } from '../../../history/history.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { ButtonsModule } from '../../buttons/buttons.module.ts';
+import { ButtonsModule } from '../../../on-call/responding/buttons/buttons.module.ts';
 import { ServerInfoModule } from '../../server-info.module.ts';
 import { StorageStatusModule } from '../../storage-status.module.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';

@@ -1,19 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { Clock, nextTurn } from '../../base/clock.ts';
-import { Logger } from '../../base/logger.ts';
-import { withTimeout } from '../../base/timeout.ts';
-import { ActiveConfig } from '../../config/active-config.ts';
-import type { ButtonService } from '../../contract/buttons.ts';
-import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
-import { Announcer } from '../../on-call/messages/announcements/announcer.ts';
+import { Clock, nextTurn } from '../../../base/clock.ts';
+import { Logger } from '../../../base/logger.ts';
+import { withTimeout } from '../../../base/timeout.ts';
+import { ActiveConfig } from '../../../config/active-config.ts';
+import type { ButtonService } from '../../../contract/buttons.ts';
+import { type AnsweredCall, AnswerLinks } from '../../acknowledgements/answer-links.ts';
+import { Announcer } from '../../messages/announcements/announcer.ts';
 import {
   parseButtonRecipient,
   type Press,
   type PressReply,
-} from '../../receivers/buttons/listener.ts';
-import { shortName } from '../../receivers/calls/speech.ts';
-import { CallAcknowledger } from '../ack/call-acknowledger.ts';
-import { awaitReplication } from '../ack/replication-wait.ts';
+} from '../../../receivers/buttons/listener.ts';
+import { shortName } from '../../../receivers/calls/speech.ts';
+import { CallAcknowledger } from '../answers/call-acknowledger.ts';
+import { awaitReplication } from '../answers/replication-wait.ts';
 import { ButtonsMetrics } from './buttons.metrics.ts';
 import { needsAction, type PressResult, replyText } from './replies.ts';
 

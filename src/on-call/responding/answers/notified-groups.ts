@@ -1,18 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { AlertStore } from '../../alerts/alert-store.ts';
-import type { Alert } from '../../alerts/alert.ts';
-import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
-import { Clock } from '../../base/clock.ts';
-import { Scheduler } from '../../base/scheduler.ts';
-import { forEachInSteps, type Steps, TimeSlices } from '../../base/time-slices.ts';
-import { ActiveGroups } from '../../on-call/readers/active-groups.ts';
-import { AlertHasher } from '../../labels/alert-hash.ts';
-import { mayShowFiring } from '../../notify/log/delivery-state.ts';
-import { decodeHashes, encodeHashes } from '../../notify/log/hash-list.ts';
-import type { LogEntry } from '../../notify/log/log-entry.ts';
-import { NotificationLog } from '../../notify/log/notification-log.ts';
-import { AckLinks, linkedGroup } from '../../on-call/acknowledgements/links.ts';
-import type { RouteTree } from '../../routing/tree/route.ts';
+import { AlertStore } from '../../../alerts/alert-store.ts';
+import type { Alert } from '../../../alerts/alert.ts';
+import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
+import { Clock } from '../../../base/clock.ts';
+import { Scheduler } from '../../../base/scheduler.ts';
+import { forEachInSteps, type Steps, TimeSlices } from '../../../base/time-slices.ts';
+import { ActiveGroups } from '../../readers/active-groups.ts';
+import { AlertHasher } from '../../../labels/alert-hash.ts';
+import { mayShowFiring } from '../../../notify/log/delivery-state.ts';
+import { decodeHashes, encodeHashes } from '../../../notify/log/hash-list.ts';
+import type { LogEntry } from '../../../notify/log/log-entry.ts';
+import { NotificationLog } from '../../../notify/log/notification-log.ts';
+import { AckLinks, linkedGroup } from '../../acknowledgements/links.ts';
+import type { RouteTree } from '../../../routing/tree/route.ts';
 
 const CHECK_INTERVAL_MS = 15_000;
 

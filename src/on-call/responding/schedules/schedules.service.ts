@@ -18,7 +18,6 @@ import type { Schedule } from '../../../on-call/schedules/schedule.ts';
 import { swapIds } from '../../../on-call/schedules/swaps.ts';
 import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { Pairs } from '../../../labels/pairs.ts';
-import type { Caller } from '../../access/caller.ts';
 import type {
   FeedsResponse,
   OverrideView,
@@ -26,8 +25,6 @@ import type {
   ScheduleView,
   ShiftsResponse,
 } from '../../../contract/schedules.ts';
-import { ApiError } from '../../http/api-error.ts';
-import { invalid } from '../common/errors.ts';
 import { scheduleChecks, withChecks } from './check-views.ts';
 import { FeedLinks } from './feed-links.ts';
 import { PastDuties } from './past-duties.ts';
@@ -38,6 +35,8 @@ import {
   shiftViews,
   UNTIL_HORIZON_MS,
 } from './schedule-views.ts';
+import type { Actor } from '../actor.ts';
+import { CodedError } from '../../../base/errors.ts';
 
 const DEFAULT_PERIOD_MS = 28 * DAY_MS;
 const MAX_PERIOD_DAYS = 92;
@@ -59,7 +58,7 @@ export class SchedulesService {
     private readonly past: PastDuties,
   ) {}
 
-  async list(caller: Caller, requestedMs?: number): Promise<SchedulesResponse> {
+  async list(caller: Actor, requestedMs?: number): Promise<SchedulesResponse> {
     const atMs = requestedMs ?? this.clock.now();
     const period = { startsAtMs: atMs, endsAtMs: atMs + UNTIL_HORIZON_MS };
     const roster = this.roster.current;
@@ -95,7 +94,10 @@ export class SchedulesService {
     const endsAtMs = toMs ?? startsAtMs + DEFAULT_PERIOD_MS;
     const maxEndMs = startsAtMs + MAX_PERIOD_DAYS * DAY_MS;
     if (endsAtMs <= startsAtMs || endsAtMs > maxEndMs)
-      throw invalid('to', `expected a time after from, by at most ${MAX_PERIOD_DAYS} days`);
+      throw new CodedError(
+        'invalid',
+        `invalid to: expected a time after from, by at most ${MAX_PERIOD_DAYS} days`,
+      );
     const limitMs = toMs ?? maxEndMs;
     const past =
       fromMs === undefined ? [] : await this.past.of(name, { startsAtMs, endsAtMs: limitMs + 1 });
@@ -153,14 +155,14 @@ export class SchedulesService {
   }
 }
 
-/** @throws ApiError 404 */
+/** @throws CodedError `not_found` */
 export function scheduleNamed(roster: Roster, name: string): Schedule {
   const schedule = roster.schedules.get(name);
   if (schedule !== undefined) return schedule;
-  throw ApiError.withCode(404, `schedule ${JSON.stringify(name)} not found`);
+  throw new CodedError('not_found', `schedule ${JSON.stringify(name)} not found`);
 }
 
-function isPageOutOfScope(config: Schedule['config'], { responderScope }: Caller): boolean {
+function isPageOutOfScope(config: Schedule['config'], { responderScope }: Actor): boolean {
   if (config.pageLabels === undefined || config.anyResponderCanPage === true) return false;
   return responderScope?.coversAlert(Pairs.of(pageLabels(config.pageLabels))) === false;
 }

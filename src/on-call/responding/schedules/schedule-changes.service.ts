@@ -26,16 +26,15 @@ import {
 import { planOverride } from '../../../on-call/schedules/plan-override.ts';
 import { planSwap } from '../../../on-call/schedules/plan-swap.ts';
 import { swapIds } from '../../../on-call/schedules/swaps.ts';
-import type { Caller } from '../../access/caller.ts';
-import { Audit } from '../../audit/audit.ts';
-import { ApiError } from '../../http/api-error.ts';
-import { invalid } from '../common/errors.ts';
+import { Audit } from '../../../audit/audit.ts';
 import { effectView, overrideView, periodView } from './schedule-views.ts';
 import { scheduleNamed } from './schedules.service.ts';
+import type { Actor } from '../actor.ts';
+import { CodedError, RejectedChange } from '../../../base/errors.ts';
 
 /** The client of a change. A preview stores nothing, and needs no permission. */
 interface ChangeOptions {
-  readonly caller: Caller;
+  readonly caller: Actor;
   readonly isPreview?: boolean;
 }
 
@@ -108,7 +107,7 @@ export class ScheduleChangesService {
     return effectView(await this.#remove(planCancellation, name, id, options));
   }
 
-  async delete(name: string, id: string, caller: Caller): Promise<void> {
+  async delete(name: string, id: string, caller: Actor): Promise<void> {
     await this.#remove(planDeletion, name, id, { caller });
   }
 
@@ -124,10 +123,11 @@ export class ScheduleChangesService {
     const plan = await this.#run((each) => planOf(each, name, id), options, {});
     const planner = new ChangePlanner(this.roster.current, this.overrides.snapshot());
     if (plan.edits.length > 0 || wasDeleted(planner, name, id)) return plan;
-    throw ApiError.withCode(
-      404,
+    throw new RejectedChange(
+      'not_found',
       `schedule ${JSON.stringify(name)} has no current or future override ${JSON.stringify(id)}`,
-    ).withReason({ type: 'ended' });
+      { type: 'ended' },
+    );
   }
 
   async #run(
@@ -159,11 +159,7 @@ export class ScheduleChangesService {
     return saved.map((each) => overrideView(each, { swap: swaps.get(each) }));
   }
 
-  async #audit(
-    { before, after }: OverrideEdit,
-    caller: Caller,
-    claimedUser: string,
-  ): Promise<void> {
+  async #audit({ before, after }: OverrideEdit, caller: Actor, claimedUser: string): Promise<void> {
     if (after === before) return;
     const entry = { target: after.schedule, ...(before && { before: auditedState(before) }) };
     if (after.isDeleted) await this.audit.record(caller, { action: 'override deleted', ...entry });
@@ -198,9 +194,9 @@ function authorFields(
 function parseTime(field: string, text: string): number {
   const ms = /:\d\d(\.\d+)? ?(Z|[+-]\d\d:?\d\d)$/i.test(text) ? parseTimestamp(text) : undefined;
   if (ms !== undefined) return ms;
-  throw invalid(
-    field,
-    'expected an existing date in RFC 3339 with an offset, such as 2027-03-31T09:00:00Z',
+  throw new CodedError(
+    'invalid',
+    `invalid ${field}: expected an existing date in RFC 3339 with an offset, such as 2027-03-31T09:00:00Z`,
   );
 }
 

@@ -1,26 +1,26 @@
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
-import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
-import { Clock } from '../../base/clock.ts';
-import { compareBytewise } from '../../base/compare.ts';
-import { Logger } from '../../base/logger.ts';
-import { Scheduler } from '../../base/scheduler.ts';
-import { toTimestamp } from '../../base/time/time-format.ts';
-import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { PeerQuery } from '../../cluster/link/peer-query.ts';
-import { ActiveConfig } from '../../config/active-config.ts';
+import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
+import { Clock } from '../../../base/clock.ts';
+import { compareBytewise } from '../../../base/compare.ts';
+import { Logger } from '../../../base/logger.ts';
+import { Scheduler } from '../../../base/scheduler.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
+import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import { PeerQuery } from '../../../cluster/link/peer-query.ts';
+import { ActiveConfig } from '../../../config/active-config.ts';
 import {
   BUTTON_SERVICES,
   buttonConnectionSchema,
   type ButtonConnectionView,
   type ButtonService,
-} from '../../contract/buttons.ts';
-import { HttpClients } from '../../go/http-client/http-clients.ts';
-import type { ButtonListener } from '../../receivers/buttons/listener.ts';
-import type { ButtonServices } from '../../receivers/buttons/services.ts';
-import { NtfyListener } from '../../receivers/kinds/ntfy/listener.ts';
-import { SlackListener } from '../../receivers/kinds/slack/listener.ts';
-import { TelegramListener } from '../../receivers/kinds/telegram/listener.ts';
+} from '../../../contract/buttons.ts';
+import { HttpClients } from '../../../go/http-client/http-clients.ts';
+import type { ButtonListener } from '../../../receivers/buttons/listener.ts';
+import type { ButtonServices } from '../../../receivers/buttons/services.ts';
+import { NtfyListener } from '../../../receivers/kinds/ntfy/listener.ts';
+import { SlackListener } from '../../../receivers/kinds/slack/listener.ts';
+import { TelegramListener } from '../../../receivers/kinds/telegram/listener.ts';
 import { ButtonConnection, type ConnectionDeps } from './button-connection.ts';
 import { ButtonsMetrics } from './buttons.metrics.ts';
 import { PressHandler } from './press-handler.ts';

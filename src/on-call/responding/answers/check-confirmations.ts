@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { Clock } from '../../base/clock.ts';
-import { toTimestamp } from '../../base/time/time-format.ts';
-import { AckLinks } from '../../on-call/acknowledgements/links.ts';
-import type { Confirmation } from '../../on-call/messages/notices/notice-kind.ts';
-import { type ShiftCheck, ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';
-import type { Caller } from '../access/caller.ts';
-import { Audit } from '../audit/audit.ts';
+import { Clock } from '../../../base/clock.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
+import { AckLinks } from '../../acknowledgements/links.ts';
+import type { Confirmation } from '../../messages/notices/notice-kind.ts';
+import { type ShiftCheck, ShiftNotices } from '../../messages/notices/shift-notices.ts';
+import { Audit } from '../../../audit/audit.ts';
+import type { Actor } from '../actor.ts';
 
 /** Confirms shift checks by link or key press, and audits it. */
 @Injectable()
@@ -24,7 +24,7 @@ export class CheckConfirmations {
   }
 
   /** Only the member received the link, so they are the default author. */
-  async confirm(check: ShiftCheck, via: Confirmation['via'], caller: Caller): Promise<void> {
+  async confirm(check: ShiftCheck, via: Confirmation['via'], caller: Actor): Promise<void> {
     const { schedule, member, startsAtMs } = check.record;
     const by = caller.author(member);
     const isFirst = await this.notices.confirm(check, { by, via });

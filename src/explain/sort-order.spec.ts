@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Severity } from '../../../contract/severity.ts';
+import type { Severity } from '../contract/severity.ts';
 import { compareBy, sectionsOf } from './sort-order.ts';
-import { MINUTE_MS } from '../../../base/duration.ts';
+import { MINUTE_MS } from '../base/duration.ts';
 
 const NOW_MS = 1000 * MINUTE_MS;
 /** An alert that is routed to every group. */

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
-import { HistoryModule } from '../../history/history.module.ts';
-import { PlannedSilencesModule } from '../../muting/planned-silences/planned-silences.module.ts';
+import { HistoryModule } from '../history/history.module.ts';
+import { PlannedSilencesModule } from '../muting/planned-silences/planned-silences.module.ts';
 import { Audit } from './audit.ts';
 import { PlannedSilenceAudit } from './planned-silence-audit.ts';
 

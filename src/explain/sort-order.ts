@@ -1,9 +1,11 @@
-import { type Alert, displayedStartOf } from '../../../alerts/alert.ts';
-import { severityOf } from '../../../alerts/severity.ts';
-import { SEVERITIES, type Severity } from '../../../contract/severity.ts';
-import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
-import type { ListSection } from '../../../contract/alerts.ts';
-import type { SortOrder } from './alert-list-query.ts';
+import { type Alert, displayedStartOf } from '../alerts/alert.ts';
+import { severityOf } from '../alerts/severity.ts';
+import { SEVERITIES, type Severity } from '../contract/severity.ts';
+import { forEachInSteps, type Steps } from '../base/time-slices.ts';
+import type { ListSection } from '../contract/alerts.ts';
+
+export const SORT_ORDERS = ['severity', 'newest'] as const;
+export type SortOrder = (typeof SORT_ORDERS)[number];
 
 /** The sort key of a group: its highest severity and its latest start time. */
 export interface Rank {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { PlannedSilenceReconciler } from '../../muting/planned-silences/reconciler.ts';
+import { PlannedSilenceReconciler } from '../muting/planned-silences/reconciler.ts';
 import { Audit, silenceOperation } from './audit.ts';
 
 /** Records the silences that the reconciler creates, updates or expires. */

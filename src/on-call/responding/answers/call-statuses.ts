@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { Counter, Registry } from '@prometheus-io/client';
-import type { CallOutcome } from '../../contract/call-outcomes.ts';
-import { answerIdOf, callIdOf } from '../../notify/calls/call-id.ts';
-import { Calls } from '../../notify/calls/calls.ts';
-import { AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
+import type { CallOutcome } from '../../../contract/call-outcomes.ts';
+import { answerIdOf, callIdOf } from '../../../notify/calls/call-id.ts';
+import { Calls } from '../../../notify/calls/calls.ts';
+import { AnswerLinks } from '../../acknowledgements/answer-links.ts';
 import { type Answer, ANSWER_STATUS } from './answer.ts';
 
 /** Reference: https://www.twilio.com/docs/voice/api/call-resource#call-status-values */

@@ -1,16 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { type Identity, subjectOf } from '../../access/identity.ts';
-import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
-import { Flags } from '../../base/flags/flags.ts';
-import { Logger } from '../../base/logger.ts';
-import { formatRfc3339Millis } from '../../base/time/time-format.ts';
-import type { ConfigReloader } from '../../config/reloader.ts';
-import { History } from '../../history/history.ts';
-import type { SilenceChange, SilenceListener } from '../../muting/silences/silences.ts';
-import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
-import { type AuditAction, describeAction } from '../../contract/audit-actions.ts';
-import type { AuditDetail, AuditedState, AuditEntry } from '../../contract/audit.ts';
+import { type Identity, subjectOf } from '../access/identity.ts';
+import { Clock } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import { Flags } from '../base/flags/flags.ts';
+import { Logger } from '../base/logger.ts';
+import { formatRfc3339Millis } from '../base/time/time-format.ts';
+import type { ConfigReloader } from '../config/reloader.ts';
+import { History } from '../history/history.ts';
+import type { SilenceChange, SilenceListener } from '../muting/silences/silences.ts';
+import { nsToMs, type SilenceRecord } from '../state/records/records.ts';
+import { type AuditAction, describeAction } from '../contract/audit-actions.ts';
+import type { AuditDetail, AuditedState, AuditEntry } from '../contract/audit.ts';
 
 /** Characters of a before or after state in a log line. */
 const MAX_LOGGED_LENGTH = 2000;

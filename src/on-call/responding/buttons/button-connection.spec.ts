@@ -1,15 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
-import { MINUTE_MS } from '../../base/duration.ts';
-import { Secret } from '../../base/secret.ts';
-import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { SeededRandom } from '../../base/testing/seeded-random.ts';
-import type { HttpRequest, HttpSender } from '../../go/http-client/http-sender.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../go/http-client/config/schema.ts';
-import type { Press } from '../../receivers/buttons/listener.ts';
-import { NtfyListener } from '../../receivers/kinds/ntfy/listener.ts';
-import { senderDeps } from '../../receivers/testing/senders.ts';
+import { MINUTE_MS } from '../../../base/duration.ts';
+import { Secret } from '../../../base/secret.ts';
+import { ManualClock } from '../../../base/testing/manual-clock.ts';
+import { MemoryLogger } from '../../../base/testing/memory-logger.ts';
+import { SeededRandom } from '../../../base/testing/seeded-random.ts';
+import type { HttpRequest, HttpSender } from '../../../go/http-client/http-sender.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../../go/http-client/config/schema.ts';
+import type { Press } from '../../../receivers/buttons/listener.ts';
+import { NtfyListener } from '../../../receivers/kinds/ntfy/listener.ts';
+import { senderDeps } from '../../../receivers/testing/senders.ts';
 import { ButtonConnection } from './button-connection.ts';
 import { ButtonsMetrics } from './buttons.metrics.ts';
 

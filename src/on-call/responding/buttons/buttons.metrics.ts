@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge, Registry } from '@prometheus-io/client';
-import type { ButtonService } from '../../contract/buttons.ts';
+import type { ButtonService } from '../../../contract/buttons.ts';
 import type { PressOutcome } from './replies.ts';
 
 /** A service has series only while it is configured. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../../base/clock.ts';
 
 /** Two seconds in total, because a person is waiting. */
 const WAITS_MS = [250, 750, 1000];

@@ -1,12 +1,12 @@
-import { Backoff } from '../../base/backoff.ts';
-import { settlesWithin, sleep } from '../../base/clock.ts';
-import type { Logger } from '../../base/logger.ts';
-import type { ButtonService } from '../../contract/buttons.ts';
-import type { HttpClients } from '../../go/http-client/http-clients.ts';
-import type { HttpSender } from '../../go/http-client/http-sender.ts';
-import type { FailureReason, SendFailure, SendResult } from '../../notify/notifier.ts';
-import type { ButtonListener, Press } from '../../receivers/buttons/listener.ts';
-import { finalFailure } from '../../receivers/http/retry.ts';
+import { Backoff } from '../../../base/backoff.ts';
+import { settlesWithin, sleep } from '../../../base/clock.ts';
+import type { Logger } from '../../../base/logger.ts';
+import type { ButtonService } from '../../../contract/buttons.ts';
+import type { HttpClients } from '../../../go/http-client/http-clients.ts';
+import type { HttpSender } from '../../../go/http-client/http-sender.ts';
+import type { FailureReason, SendFailure, SendResult } from '../../../notify/notifier.ts';
+import type { ButtonListener, Press } from '../../../receivers/buttons/listener.ts';
+import { finalFailure } from '../../../receivers/http/retry.ts';
 import type { ButtonsMetrics } from './buttons.metrics.ts';
 import type { PressHandler } from './press-handler.ts';
 

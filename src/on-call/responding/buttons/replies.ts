@@ -1,15 +1,15 @@
-import { type Alert, alertName } from '../../alerts/alert.ts';
-import { neutralizeBidi } from '../../base/encoding/bidi.ts';
-import { formatPromDuration } from '../../base/duration.ts';
-import { subjectOf } from '../../labels/alert-subject.ts';
+import { type Alert, alertName } from '../../../alerts/alert.ts';
+import { neutralizeBidi } from '../../../base/encoding/bidi.ts';
+import { formatPromDuration } from '../../../base/duration.ts';
+import { subjectOf } from '../../../labels/alert-subject.ts';
 import {
   endedNote,
   endedReply,
   PHRASES,
   type SpokenLanguage,
-} from '../../receivers/calls/phrases.ts';
-import { truncateRunes } from '../../receivers/payload/truncate.ts';
-import type { KeyPressResult, RemainingAlerts } from '../ack/call-acknowledger.ts';
+} from '../../../receivers/calls/phrases.ts';
+import { truncateRunes } from '../../../receivers/payload/truncate.ts';
+import type { KeyPressResult, RemainingAlerts } from '../answers/call-acknowledger.ts';
 
 /** In characters, so that a confirmation fits Telegram's dialog of 200. */
 const NAME_LENGTH = 40;

@@ -20,7 +20,7 @@ import type { Responder } from '../../../on-call/escalation/holders.ts';
 import { Reassignments } from '../../../on-call/escalation/reassignments.ts';
 import { targetId } from '../../../on-call/escalation/targets.ts';
 import { Acknowledger } from '../../../on-call/responding/acknowledger.ts';
-import { Audit, type AuditedCaller } from '../../audit/audit.ts';
+import { Audit, type AuditedCaller } from '../../../audit/audit.ts';
 import { EscalationPlanner, type PlanRequest } from './escalation-planner.ts';
 import { recipientsOf } from './previews.ts';
 

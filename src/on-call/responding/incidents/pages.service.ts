@@ -17,9 +17,9 @@ import type { LabelSet } from '../../../labels/label-set.ts';
 import { ActiveGroups } from '../../../on-call/readers/active-groups.ts';
 import { ActiveRoster } from '../../../on-call/readers/active-roster.ts';
 import { inertName } from '../../../receivers/texts/markup.ts';
-import type { Caller } from '../../access/caller.ts';
-import { Audit } from '../../audit/audit.ts';
+import { Audit } from '../../../audit/audit.ts';
 import { digestOf, recipientsOf } from './previews.ts';
+import type { Actor } from '../actor.ts';
 
 /** "Page a team". A page is an alert from a built-in source, which stores and replicates it. */
 @Injectable()
@@ -43,7 +43,7 @@ export class PagesService {
   async page(
     page: ManualPage,
     previewId: string | undefined,
-    caller: Caller,
+    caller: Actor,
   ): Promise<PageResponse> {
     const labels = this.#labelsOf(page.schedule, page.id);
     const { fingerprint } = labels;
