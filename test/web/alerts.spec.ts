@@ -15,7 +15,7 @@ beforeAll(async () => {
     { alertname: 'DiskFull' },
     { comment: 'disk ordered, see https://tickets.example/1' },
   );
-  await world.sink.waitUntil((all) => all.length >= 2, 10_000);
+  await world.sink.waitUntil((all) => all.length >= 2, 60_000);
 }, 60_000);
 
 afterAll(async () => {

@@ -8,6 +8,7 @@ import { AccessFiles, bearer, clientOf, keyOf, silenceBody } from '../support/ac
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { type Looks, TestBrowser } from './browser.ts';
 import { TestProvider } from './oidc-provider.ts';
+import { eventually } from '../support/eventually.ts';
 
 jest.setTimeout(90_000);
 
@@ -128,10 +129,10 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
     const page = await open(`${url}/#/silences/new?filter=alertname%3D%22DiskFull%22`);
     await signIn(page, 'dba');
     await untilSignedIn(page, '王芳');
-    expect(replicas.map(({ program }) => program.output.includes('user signed in'))).toEqual([
-      false,
-      true,
-    ]);
+    const hasLogged = (): boolean[] =>
+      replicas.map(({ program }) => program.output.includes('user signed in'));
+    await eventually(() => hasLogged().includes(true), 'the log line');
+    expect(hasLogged()).toEqual([false, true]);
     await page.getByText('Your silences must include team="db".').waitFor();
     await page.getByLabel('Comment').fill('maintenance');
     await page.locator('button[type=submit]').click();

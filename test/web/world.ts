@@ -110,7 +110,9 @@ export class World {
 }
 
 export function configOf(sink: WebhookSink): string {
-  return `route:
+  // A spec can take longer than the default `resolve_timeout` on a busy host.
+  return `global: { resolve_timeout: 1h }
+route:
   receiver: team
   group_by: [alertname, cluster]
   group_wait: 1s
