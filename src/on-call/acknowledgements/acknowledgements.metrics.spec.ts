@@ -3,7 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
-import { unacknowledgedMetrics } from './unacknowledged.metrics.ts';
+import { UnacknowledgedMetrics } from '../wiring/unacknowledged.metrics.ts';
 import { Engine } from '../../app/testing/engine.ts';
 
 /** Every alert is routed to two receivers. */
@@ -16,15 +16,8 @@ it('reports the count and age of unacknowledged alerts, split by critical severi
   const engine = await Engine.start({ main: MAIN, extensions: '' }, '2026-03-02T02:00:00Z');
   const { router, clock } = engine;
   const registry = new Registry();
-  unacknowledgedMetrics(registry, {
-    acknowledgements: {
-      all: [],
-      of: (...asked) => router.generation.acknowledgements.of(...asked),
-    },
-    dispatcher: () => router.generation.dispatcher,
-    clock,
-    slices: new TimeSlices(new NodeClock()),
-  });
+  const slices = new TimeSlices(new NodeClock());
+  new UnacknowledgedMetrics(router, router.generation.acknowledgements, registry, slices, clock);
   const values = async (): Promise<readonly string[]> =>
     (await registry.metrics()).split('\n').filter((line) => /^tocsin.*[1-9]\d*$/.test(line));
   engine.fire('A', { severity: 'critical' });
@@ -34,12 +27,13 @@ it('reports the count and age of unacknowledged alerts, split by critical severi
   await engine.until('02:10:00');
   await engine.acknowledge('A B');
   expect(await values()).toEqual([
+    'tocsin_acknowledgements 1',
     'tocsin_alerts_unacknowledged{critical="false"} 2',
     'tocsin_oldest_unacknowledged_alert_seconds{critical="false"} 600',
   ]);
   await engine.silence('team', 'db', 3_600_000);
   await engine.until('02:20:00');
-  expect(await values()).toEqual([]);
+  expect(await values()).toEqual(['tocsin_acknowledgements 1']);
 });
 
 it('counts acknowledgements by channel, starting at 0', async () => {
