@@ -95,16 +95,7 @@ type GivenIntegration =
     };
 
 /** A receiver as written, before inheritance. */
-export interface GivenReceiver {
-  readonly name: string;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly digest?: boolean;
-  readonly compact?: boolean;
-  readonly buttons?: boolean;
-  readonly muteAction?: MuteAction;
-  readonly followUps?: readonly EscalationRule[];
-  readonly onCall?: OnCallConfig;
-  readonly escalation?: readonly StepConfig[];
+export interface GivenReceiver extends Omit<ReceiverConfig, 'step' | 'contact' | 'integrations'> {
   readonly integrations: readonly GivenIntegration[];
 }
 

@@ -1,10 +1,6 @@
 import * as z from 'zod/mini';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { labelsKey } from './expected-alert.ts';
 
@@ -28,16 +24,11 @@ export function senderKey({ expected, labels }: Pick<SenderRecord, 'expected' | 
   return `${expected} ${labelsKey(labels)}`;
 }
 
-const FORMAT: RecordFormat<SenderRecord> = {
+export const SENDER_KIND = recordKind<SenderRecord>({
   name: 'heartbeat-sender',
   key: senderKey,
   versionNs: ({ changedAtMs }) => msToNs(changedAtMs),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(senderSchema),
-};
-
-export const SENDER_KIND: RecordKind<SenderRecord> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});

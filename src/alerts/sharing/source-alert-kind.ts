@@ -1,10 +1,6 @@
 import * as z from 'zod/mini';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { copySchema } from './protocol.ts';
 
@@ -19,16 +15,11 @@ const recordSchema = z.extend(copySchema, {
 /** The durable state of a source's alert. Only firing alerts have a body. */
 export type SourceAlertRecord = z.output<typeof recordSchema>;
 
-const FORMAT: RecordFormat<SourceAlertRecord> = {
+export const SOURCE_ALERT_KIND = recordKind<SourceAlertRecord>({
   name: 'source-alert',
   key: ({ summary }) => String(summary.key),
   versionNs: ({ summary }) => msToNs(Math.floor(summary.version)),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(recordSchema, { name: 'shared alert data', isCanonical: true }),
-};
-
-export const SOURCE_ALERT_KIND: RecordKind<SourceAlertRecord> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'database',
-};
+});

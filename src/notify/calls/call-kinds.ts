@@ -3,11 +3,7 @@ import * as z from 'zod/mini';
 import { HOUR_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 
 const lineSchema = z.object({
@@ -22,19 +18,14 @@ const lineSchema = z.object({
 /** The last call that the provider accepted for a phone. */
 export type PhoneLine = Readonly<z.infer<typeof lineSchema>>;
 
-const LINE_FORMAT: RecordFormat<PhoneLine> = {
+export const PHONE_LINE_KIND = recordKind<PhoneLine>({
   name: 'phone-line',
   key: ({ line }) => line,
   versionNs: ({ atMs }) => msToNs(atMs),
   expiresAtNs: ({ atMs }) => msToNs(atMs + HOUR_MS),
   ...jsonCodec(lineSchema, { isCanonical: true }),
-};
-
-export const PHONE_LINE_KIND: RecordKind<PhoneLine> = {
-  ...LINE_FORMAT,
-  compareContent: compareByEncoding(LINE_FORMAT),
   durability: 'disk',
-};
+});
 
 const reportSchema = z.object({
   /** A call ID for a status callback, or an answer ID for a key press. */
@@ -46,17 +37,12 @@ const reportSchema = z.object({
 
 export type CallReport = Readonly<z.infer<typeof reportSchema>>;
 
-const REPORT_FORMAT: RecordFormat<CallReport> = {
+export const CALL_REPORT_KIND = recordKind<CallReport>({
   name: 'call-report',
   key: ({ id }) => id,
   // Callbacks can repeat or arrive in any order, so the version is the outcome's rank. Spec: call-outcomes.spec.ts.
   versionNs: ({ outcome }) => BigInt(CALL_OUTCOMES.indexOf(outcome)),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(reportSchema, { isCanonical: true }),
-};
-
-export const CALL_REPORT_KIND: RecordKind<CallReport> = {
-  ...REPORT_FORMAT,
-  compareContent: compareByEncoding(REPORT_FORMAT),
   durability: 'disk',
-};
+});

@@ -1,9 +1,5 @@
 import { NEVER_NS } from '../../state/records/encoded-record.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 import {
   type Acknowledgement,
@@ -14,7 +10,7 @@ import {
 /** Replicas remove an ended acknowledgement after `--data.retention`. This covers rows that no replica removes. */
 const STORED_AFTER_END_MS = 30 * 86_400_000;
 
-const FORMAT: RecordFormat<Acknowledgement> = {
+export const ACKNOWLEDGEMENT_KIND = recordKind<Acknowledgement>({
   name: 'acknowledgement',
   key: ({ id }) => id,
   versionNs: ({ changedAtMs }) => msToNs(changedAtMs),
@@ -24,14 +20,9 @@ const FORMAT: RecordFormat<Acknowledgement> = {
   },
   encode: encodeAcknowledgement,
   decode: decodeAcknowledgement,
-};
-
-export const ACKNOWLEDGEMENT_KIND: RecordKind<Acknowledgement> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   // On-call engineers must be able to acknowledge during a database outage.
   durability: 'disk',
-};
+});
 
 /** Positive if `a` is the later version. */
 export function compareAcknowledgements(a: Acknowledgement, b: Acknowledgement): number {

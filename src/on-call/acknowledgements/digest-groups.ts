@@ -6,11 +6,7 @@ import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 
 /** In hexadecimal digits. */
@@ -33,19 +29,14 @@ const recordSchema = z.looseObject({
 
 export type DigestRecord = Readonly<z.infer<typeof recordSchema>>;
 
-const FORMAT: RecordFormat<DigestRecord> = {
+export const DIGEST_GROUPS_KIND = recordKind<DigestRecord>({
   name: 'digest-groups',
   key: ({ id }) => id,
   versionNs: ({ changedAtMs }) => msToNs(changedAtMs),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(recordSchema),
-};
-
-export const DIGEST_GROUPS_KIND: RecordKind<DigestRecord> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});
 
 /**
  * The groups of each digest with an acknowledgement link, the alerts of each call, and those that a route edit has moved out of a

@@ -1,11 +1,7 @@
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { requestSchema } from './request-kind.ts';
 
@@ -31,21 +27,16 @@ const reassignmentSchema = z.extend(z.omit(requestSchema, { step: true }), {
  */
 export type Reassignment = Readonly<z.infer<typeof reassignmentSchema>>;
 
-const FORMAT: RecordFormat<Reassignment> = {
+export const REASSIGNMENT_KIND = recordKind<Reassignment>({
   name: 'reassignment',
   key: reassignmentKey,
   // A return supersedes its reassignment, but never the next one.
   versionNs: ({ atMs, hasReturned }) => msToNs(atMs) + (hasReturned ? 1n : 0n),
   expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
   ...jsonCodec(reassignmentSchema, { isCanonical: true }),
-};
-
-export const REASSIGNMENT_KIND: RecordKind<Reassignment> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   // Reassigning must work during a database outage.
   durability: 'disk',
-};
+});
 
 export function reassignmentKey({ fingerprint, target }: Reassignment): string {
   return `${fingerprint}/${target}`;

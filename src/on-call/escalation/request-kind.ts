@@ -1,11 +1,7 @@
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 
 const RETENTION_MS = 5 * DAY_MS;
@@ -27,20 +23,15 @@ export const requestSchema = z.object({
 /** Makes one escalation step of one alert due. It names the step, so concurrent requests cannot advance two. */
 export type EscalationRequest = Readonly<z.infer<typeof requestSchema>>;
 
-const FORMAT: RecordFormat<EscalationRequest> = {
+export const ESCALATION_REQUEST_KIND = recordKind<EscalationRequest>({
   name: 'escalation-request',
   key: ({ fingerprint, step }) => requestKey(fingerprint, step),
   versionNs: ({ atMs }) => msToNs(atMs),
   expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
   ...jsonCodec(requestSchema, { isCanonical: true }),
-};
-
-export const ESCALATION_REQUEST_KIND: RecordKind<EscalationRequest> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   // Escalating must work during a database outage.
   durability: 'disk',
-};
+});
 
 export function requestKey(fingerprint: string, step: string): string {
   return `${fingerprint}/${step}`;

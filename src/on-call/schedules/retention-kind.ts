@@ -1,11 +1,7 @@
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 
 const markSchema = z.looseObject({ atMs: z.int(), expiresAtMs: z.int() });
@@ -20,17 +16,12 @@ export function markKey({ atMs }: Pick<RetentionMark, 'atMs'>): string {
   return String(Math.floor(atMs / DAY_MS));
 }
 
-const FORMAT: RecordFormat<RetentionMark> = {
+export const RETENTION_KIND = recordKind<RetentionMark>({
   name: 'override-retention',
   key: markKey,
   // The first mark of a day wins.
   versionNs: ({ atMs }) => 2n ** 50n - BigInt(atMs),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(markSchema),
-};
-
-export const RETENTION_KIND: RecordKind<RetentionMark> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});

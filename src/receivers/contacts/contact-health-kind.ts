@@ -1,11 +1,7 @@
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 
 const RETENTION_MS = 90 * DAY_MS;
@@ -29,16 +25,11 @@ const healthSchema = z.object({
 export type ContactFailure = Readonly<z.infer<typeof failureSchema>>;
 export type ContactHealthRecord = Readonly<z.infer<typeof healthSchema>>;
 
-const FORMAT: RecordFormat<ContactHealthRecord> = {
+export const CONTACT_HEALTH_KIND = recordKind<ContactHealthRecord>({
   name: 'contact-health',
   key: ({ contact }) => contact,
   versionNs: ({ atMs }) => msToNs(atMs),
   expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
   ...jsonCodec(healthSchema, { isCanonical: true }),
-};
-
-export const CONTACT_HEALTH_KIND: RecordKind<ContactHealthRecord> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});

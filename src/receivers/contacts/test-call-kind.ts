@@ -1,11 +1,7 @@
 import * as z from 'zod/mini';
 import { HOUR_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../state/records/record-kind.ts';
+import { recordKind } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 
 const testCallSchema = z.object({
@@ -20,17 +16,12 @@ const testCallSchema = z.object({
 /** One record per attempt, so that replicas never overwrite each other's counts. */
 export type TestCall = Readonly<z.infer<typeof testCallSchema>>;
 
-const FORMAT: RecordFormat<TestCall> = {
+export const TEST_CALL_KIND = recordKind<TestCall>({
   name: 'test-call',
   key: ({ id }) => id,
   versionNs: ({ atMs }) => msToNs(atMs),
   // `min_interval` is at most an hour too.
   expiresAtNs: ({ atMs }) => msToNs(atMs + HOUR_MS),
   ...jsonCodec(testCallSchema, { isCanonical: true }),
-};
-
-export const TEST_CALL_KIND: RecordKind<TestCall> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});

@@ -44,12 +44,15 @@ export function compareByEncoding<T>(format: RecordFormat<T>): (a: T, b: T) => n
     Buffer.compare(format.encode(a), format.encode(b));
 }
 
+/** A kind that breaks ties as PostgreSQL does. */
+export function recordKind<T>(kind: Omit<RecordKind<T>, 'compareContent'>): RecordKind<T> {
+  return { ...kind, compareContent: compareByEncoding(kind) };
+}
+
 /** A kind without a version of its own: the record that expires later wins. */
-export function latestExpiryKind<T extends { readonly expiresAtMs: number }>({
-  durability,
-  ...identity
-}: Pick<RecordKind<T>, 'name' | 'key' | 'encode' | 'decode' | 'durability'>): RecordKind<T> {
+export function latestExpiryKind<T extends { readonly expiresAtMs: number }>(
+  identity: Pick<RecordKind<T>, 'name' | 'key' | 'encode' | 'decode' | 'durability'>,
+): RecordKind<T> {
   const expiresAtNs = ({ expiresAtMs }: T): bigint => msToNs(expiresAtMs);
-  const format = { ...identity, versionNs: expiresAtNs, expiresAtNs };
-  return { ...format, compareContent: compareByEncoding(format), durability };
+  return recordKind({ ...identity, versionNs: expiresAtNs, expiresAtNs });
 }

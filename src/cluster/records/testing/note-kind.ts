@@ -1,9 +1,5 @@
 import { NEVER_NS } from '../../../state/records/encoded-record.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 
 export interface Note {
   readonly id: string;
@@ -15,17 +11,12 @@ export function aNote(id: string, version = 1, text = '磁盘已满'): Note {
   return { id, version, text };
 }
 
-const FORMAT: RecordFormat<Note> = {
+export const NOTE_KIND = recordKind<Note>({
   name: 'note',
   key: ({ id }) => id,
   versionNs: ({ version }) => BigInt(version),
   expiresAtNs: () => NEVER_NS,
   encode: (note) => Buffer.from(JSON.stringify(note)),
   decode: (bytes) => JSON.parse(Buffer.from(bytes).toString()) as Note,
-};
-
-export const NOTE_KIND: RecordKind<Note> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});

@@ -1,10 +1,6 @@
 import * as z from 'zod/mini';
 import { jsonCodec } from '../../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
 /** Keeps a record below 2 MiB. */
@@ -33,19 +29,14 @@ const groupClocksSchema = z.object({
 
 export type GroupClocks = Readonly<z.infer<typeof groupClocksSchema>>;
 
-const FORMAT: RecordFormat<GroupClocks> = {
+export const ESCALATION_CLOCKS_KIND = recordKind<GroupClocks>({
   name: 'escalation-clocks',
   key: ({ group }) => group,
   versionNs: ({ changedAtMs }) => msToNs(changedAtMs),
   expiresAtNs: ({ changedAtMs }) => msToNs(changedAtMs + RETENTION_MS),
   // Checksums depend on the key order.
   ...jsonCodec(groupClocksSchema, { isCanonical: true }),
-};
-
-export const ESCALATION_CLOCKS_KIND: RecordKind<GroupClocks> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
   // COMPAT(0.14.0): it still requests this kind, and settles early only if its peers serve it.
   isRetired: true,
-};
+});

@@ -6,11 +6,7 @@ import { DAY_MS } from '../../../base/duration.ts';
 import { jsonCodec } from '../../../base/encoding/json-codec.ts';
 import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
 /** The end of an acknowledgement that was announced earlier than this is not announced. */
@@ -19,19 +15,14 @@ const RETENTION_MS = 30 * DAY_MS;
 const recordSchema = z.object({ key: z.string(), atMs: z.int() });
 type AnnouncementRecord = Readonly<z.infer<typeof recordSchema>>;
 
-const FORMAT: RecordFormat<AnnouncementRecord> = {
+const ANNOUNCEMENT_KIND = recordKind<AnnouncementRecord>({
   name: 'announcement',
   key: ({ key }) => key,
   versionNs: ({ atMs }) => msToNs(atMs),
   expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
   ...jsonCodec(recordSchema, { isCanonical: true }),
-};
-
-const ANNOUNCEMENT_KIND: RecordKind<AnnouncementRecord> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});
 
 /**
  * An event of an acknowledgement, or a reassignment or return with its number of alerts. `attempt` and `acknowledged` are logged when an attempt starts, and `owner` when the attempts

@@ -2,11 +2,7 @@ import * as z from 'zod/mini';
 import { DAY_MS, HOUR_MS } from '../../../base/duration.ts';
 import { jsonCodec } from '../../../base/encoding/json-codec.ts';
 import { webhookEventSchema } from '../../../receivers/webhook-event.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
 /** How long an event other than the member on call is retried. Its record lasts an hour longer, so that the drop is reported. */
@@ -31,7 +27,7 @@ const deliverySchema = z.looseObject({
 /** One event for one webhook. */
 export type Delivery = Readonly<z.infer<typeof deliverySchema>>;
 
-const DELIVERY_FORMAT: RecordFormat<Delivery> = {
+export const DELIVERY_KIND = recordKind<Delivery>({
   name: 'event-delivery',
   key: ({ id, index, receiver }) => `${id} ${index} ${receiver}`,
   versionNs: ({ atMs, event }) => msToNs(atMs) + (event === undefined ? 1n : 0n),
@@ -42,13 +38,8 @@ const DELIVERY_FORMAT: RecordFormat<Delivery> = {
         : Math.max(atMs, endedAtMs) + RETRY_MS + HOUR_MS,
     ),
   ...jsonCodec(deliverySchema, { isCanonical: true }),
-};
-
-export const DELIVERY_KIND: RecordKind<Delivery> = {
-  ...DELIVERY_FORMAT,
-  compareContent: compareByEncoding(DELIVERY_FORMAT),
   durability: 'disk',
-};
+});
 
 const reportedMemberSchema = z.looseObject({
   receiver: z.string(),
@@ -68,16 +59,11 @@ export function reportedMemberKey({
   return JSON.stringify([receiver, schedule]);
 }
 
-const MEMBER_FORMAT: RecordFormat<ReportedMember> = {
+export const REPORTED_MEMBER_KIND = recordKind<ReportedMember>({
   name: 'reported-member',
   key: reportedMemberKey,
   versionNs: ({ atMs }) => msToNs(atMs),
   expiresAtNs: ({ atMs }) => msToNs(atMs + MEMBER_RETENTION_MS),
   ...jsonCodec(reportedMemberSchema, { isCanonical: true }),
-};
-
-export const REPORTED_MEMBER_KIND: RecordKind<ReportedMember> = {
-  ...MEMBER_FORMAT,
-  compareContent: compareByEncoding(MEMBER_FORMAT),
   durability: 'disk',
-};
+});

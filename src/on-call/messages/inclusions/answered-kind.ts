@@ -2,11 +2,7 @@ import * as z from 'zod/mini';
 import { DAY_MS } from '../../../base/duration.ts';
 import { jsonCodec } from '../../../base/encoding/json-codec.ts';
 import type { EndedRule } from '../../../cluster/records/ended-records.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
 /** After that, the offer of key 2 needs another acknowledged alert. */
@@ -23,19 +19,14 @@ const answeredSchema = z.object({
 /** Whether an incident has had an acknowledged alert. */
 export type AnsweredRecord = Readonly<z.infer<typeof answeredSchema>>;
 
-const FORMAT: RecordFormat<AnsweredRecord> = {
+export const ANSWERED_KIND = recordKind<AnsweredRecord>({
   name: 'answered-incident',
   key: ({ group }) => group,
   versionNs: ({ atMs }) => msToNs(atMs),
   expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
   ...jsonCodec(answeredSchema, { isCanonical: true }),
-};
-
-export const ANSWERED_KIND: RecordKind<AnsweredRecord> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});
 
 /** With its entry in the map. */
 const RECORD_BYTES = 200;

@@ -3,11 +3,7 @@ import * as z from 'zod/mini';
 import { compareBytewise } from '../../../base/compare.ts';
 import { WEEK_MS } from '../../../base/duration.ts';
 import { jsonCodec } from '../../../base/encoding/json-codec.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
 /** Counted from 1970. Longer periods make each write larger, and shorter ones need more heap. */
@@ -145,16 +141,11 @@ function unpack<T extends { atMs: number }>(
   }
 }
 
-const FORMAT: RecordFormat<Quarter> = {
+export const QUARTER_KIND = recordKind<Quarter>({
   name: 'shift-quarter',
   key: quarterKey,
   versionNs: ({ version }) => BigInt(version),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(quarterSchema, { isCanonical: true }),
-};
-
-export const QUARTER_KIND: RecordKind<Quarter> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});

@@ -5,11 +5,7 @@ import { jsonCodec } from '../../../base/encoding/json-codec.ts';
 import { Flags } from '../../../base/flags/flags.ts';
 import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
-import {
-  compareByEncoding,
-  type RecordFormat,
-  type RecordKind,
-} from '../../../state/records/record-kind.ts';
+import { recordKind } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 import type { Period } from '../rotation.ts';
 
@@ -20,18 +16,14 @@ export const MAX_PAUSE_MS = 2 * CHECKPOINT_INTERVAL_MS;
 const runSchema = z.looseObject({ startsAtMs: z.int(), endsAtMs: z.int(), expiresAtMs: z.int() });
 type Run = Readonly<z.infer<typeof runSchema>>;
 
-const FORMAT: RecordFormat<Run> = {
+const KIND = recordKind<Run>({
   name: 'shift-uptime',
   key: ({ startsAtMs }) => String(startsAtMs),
   versionNs: ({ endsAtMs }) => msToNs(endsAtMs),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(runSchema),
-};
-const KIND: RecordKind<Run> = {
-  ...FORMAT,
-  compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
-};
+});
 
 /** The periods in which any replica was recording shifts. */
 @Injectable()
