@@ -137,7 +137,7 @@ export default defineConfig({
     {
       files: [
         'src/base/node/**',
-        'src/go/{dns/node-resolver.ts,tls/**}',
+        'src/go/{dns/node-resolver.ts,tls/**,zones/machine-zone.ts}',
         // Hands its intervals to @nestjs/schedule, which knows Node's own timers only.
         'src/app/nest-scheduler.ts',
         'src/**/testing/**',
