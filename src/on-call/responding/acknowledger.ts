@@ -61,7 +61,7 @@ export class Acknowledger {
       ...request,
       alerts: alerts.filter((alert) => !skipped.has(alert)),
       forMs: forMs ?? this.config.current.acknowledgeForMs,
-      inclusionsOf: includeNew && this.#inclusionPlanner(includeNew),
+      inclusionsOf: includeNew && this.incidents.planner(includeNew),
     });
     await this.audit.record(caller, {
       action: 'alerts acknowledged',
@@ -103,13 +103,6 @@ export class Acknowledger {
       before: { ...acknowledgementState(ended), ...(ended.id !== id && { splitId: ended.id }) },
     });
     return true;
-  }
-
-  /** The alerts that follow a reassigned one are its own team's, so it includes none. */
-  #inclusionPlanner(scope: InclusionScope): NonNullable<AcknowledgeRequest['inclusionsOf']> {
-    const plan = this.incidents.planner(scope);
-    const holders = this.groups.current.escalation?.holders;
-    return (alerts) => plan(alerts.filter((alert) => holders?.targetOf(alert) === undefined));
   }
 }
 

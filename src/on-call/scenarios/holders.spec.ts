@@ -134,6 +134,17 @@ describe('an alert that is with another team', () => {
   });
 });
 
+it('does not include a new alert that was reassigned while the form was open', async () => {
+  const teams = await TwoTeams.start();
+  const page = await teams.openLink('alice');
+  await teams.fire('h2');
+  await teams.reassign('bob', 'db', teams.fingerprints('h2'));
+  page.check('include-new');
+  await page.press('seen');
+  expect(await teams.pagedWithin(6)).toEqual(['dan', 'dora']);
+  expect(teams.acknowledged).toEqual(['h1 by alice']);
+});
+
 describe('taking an alert back', () => {
   it.each(['platform', 'alice'])('works by choosing %s', async (to) => {
     const teams = await mixed();

@@ -90,7 +90,8 @@ export class IncidentAcknowledgements {
   }
 
   plan(alerts: readonly Alert[], scope: InclusionScope): readonly Inclusion[] {
-    return planInclusions(alerts, this.groups.current.routes, scope, this.clock.now());
+    const own = alerts.filter((alert) => !this.#isReassigned(alert));
+    return planInclusions(own, this.groups.current.routes, scope, this.clock.now());
   }
 
   /** The IDs of the acknowledgements that include new alerts outside these groups, which come from `linkedGroup`. */
@@ -170,7 +171,13 @@ export class IncidentAcknowledgements {
     const { joinedAfterMs, routing } = watched;
     if (isResolvedAt(alert, nowMs) || firingSinceOf(alert) <= joinedAfterMs) return false;
     if (!hasEqualLabels(alert, watched) || this.#covers(watched, alert)) return false;
+    if (this.#isReassigned(alert)) return false;
     return canInclude(alert, routes) && routingOf(alert.labels, routes).key === routing.key;
+  }
+
+  /** A reassigned alert is in its target's incident, while the alerts that follow it join its own team's. */
+  #isReassigned(alert: Alert): boolean {
+    return this.groups.current.escalation?.holders.targetOf(alert) !== undefined;
   }
 
   #covers({ id }: Watched, alert: Alert): boolean {
