@@ -43,13 +43,13 @@ route:
 receivers: [${['platform', 'db', 'platform-chat', 'db-chat', 'other-chat'].map(chat).join(', ')}]`;
 
 /** platform pages alice, and bob after 30 minutes. db pages dan, and dora after 5. Shifts last a week from `start`. */
-const extensionsOf = (start: string): string => `
+const extensionsOf = (start: string, db: readonly string[]): string => `
 acknowledge: { link_key_file: link.key, announce_to: [db, platform-chat, db-chat, other-chat] }
 people: [{ name: alice }, { name: bob }, { name: dan }, { name: dora }]
 contact_methods: [{ name: push, webhook_configs: [{ url: 'http://push.test/' }] }]
 schedules:
   - { name: platform, location: UTC, rotations: [{ start: '${start}', every: 1w, members: [alice, bob] }] }
-  - { name: db, location: UTC, rotations: [{ start: '${start}', every: 1w, members: [dan, dora] }] }
+  - { name: db, location: UTC, rotations: [{ start: '${start}', every: 1w, members: [${db.join(', ')}] }] }
 receivers:
   - { name: platform, escalation: { schedule: platform, steps: [{ by: push }, { after: 30m, by: push, to: backup }] } }
   - { name: db, escalation: { schedule: db, steps: [{ by: push }, { after: 5m, by: push, to: backup }] } }`;
@@ -68,6 +68,8 @@ interface Options {
   readonly transport?: (typeof TRANSPORTS)[number];
   /** When bob and dora come on call, rounded down to a minute. */
   readonly handoverInMs?: number;
+  /** The rotation of db. Defaults to dan and dora. */
+  readonly db?: readonly string[];
 }
 
 export class TwoTeams {
@@ -88,7 +90,7 @@ export class TwoTeams {
     const teams = new TwoTeams(new TestCluster(transport));
     const { cluster } = teams;
     const start = new Date(cluster.nowMs + handoverInMs - 7 * DAY_MS).toISOString().slice(0, 16);
-    const files = { main: MAIN, extensions: extensionsOf(start) };
+    const files = { main: MAIN, extensions: extensionsOf(start, options.db ?? ['dan', 'dora']) };
     for (const name of replicas) {
       const history = memoryHistory(cluster.network.clock);
       const notifierOf = (receiver: string): Notifier => teams.#notifier(receiver);
@@ -183,21 +185,21 @@ export class TwoTeams {
 
   /** Opens the link of the person's last page. */
   async openLink(person: string, name = person): Promise<LinkBrowser> {
-    const browser = new LinkBrowser(this, this.#lastPage(person).groupKeys[0] ?? '', name);
+    const browser = new LinkBrowser(this, this.lastPage(person).groupKeys[0] ?? '', name);
     await browser.load();
     return browser;
   }
 
-  /** Presses 1 in a call about the person's last page, and returns the reply. */
-  async pressKey(person: string): Promise<string> {
-    const token = this.app.get(AnswerLinks).urlOf(this.#lastPage(person))?.split('/').at(-1) ?? '';
+  /** Presses 1 in a call about a page, by default the person's last, and returns the reply. */
+  async pressKey(person: string, page = this.lastPage(person)): Promise<string> {
+    const token = this.app.get(AnswerLinks).urlOf(page)?.split('/').at(-1) ?? '';
     const press = { token, query: {}, body: 'Digits=1' };
     return (await this.settle(this.app.get(AnswersService).reply(press, ANONYMOUS))).body;
   }
 
-  /** Presses the button of the person's last page, and returns the reply. */
-  async pressButton(person: string): Promise<string> {
-    const token = this.app.get(AnswerLinks).buttonTokenOf('telegram', this.#lastPage(person)) ?? '';
+  /** Presses the button of a page, by default the person's last, and returns the reply. */
+  async pressButton(person: string, page = this.lastPage(person)): Promise<string> {
+    const token = this.app.get(AnswerLinks).buttonTokenOf('telegram', page) ?? '';
     let text = '';
     const reply = async (sent: { readonly text: string }): Promise<undefined> =>
       void (text = sent.text);
@@ -210,7 +212,7 @@ export class TwoTeams {
     return text;
   }
 
-  #lastPage(recipient: string): OutgoingCall {
+  lastPage(recipient: string): OutgoingCall {
     const page = this.#pages.findLast(({ person }) => person === recipient);
     if (page === undefined) throw new Error(`${recipient} has not been paged`);
     const alerts = page.alerts.map(({ alert }) => alert);

@@ -1,12 +1,19 @@
 import type { Alert } from '../../alerts/alert.ts';
 import { reassignedToOf, type Route } from '../../routing/tree/route.ts';
 import type { EscalationDeps } from './deps.ts';
+import { notifiesAuthor } from './requester.ts';
 import { parseTarget } from './targets.ts';
 
-/** Who acts on alerts. A link, button or call has no verified user, but was sent for the groups of some chains. */
-export type Responder =
-  | { readonly kind: 'user'; readonly name: string | undefined }
-  | { readonly kind: 'recipient'; readonly groupKeys: readonly string[] };
+/** A link, button or call has no verified user, but was sent for the groups of some chains. */
+export interface Recipient {
+  readonly kind: 'recipient';
+  readonly groupKeys: readonly string[];
+  /** The person called, or the chat user who pressed the button. */
+  readonly name?: string;
+}
+
+/** Who acts on alerts. */
+export type Responder = { readonly kind: 'user'; readonly name: string | undefined } | Recipient;
 
 /** The name of the holder of each alert that is not the responder's. */
 export type HeldByOthers = ReadonlyMap<Alert, string>;
@@ -52,7 +59,7 @@ export class Holders {
     const isOwn =
       responder.kind === 'user'
         ? this.#userTest(responder.name, alerts)
-        : this.#recipientTest(responder.groupKeys);
+        : this.#recipientTest(responder);
     for (const alert of alerts) {
       const holder = isOwn(alert) ? undefined : this.nameOf(alert);
       if (holder !== undefined) others.set(alert, holder);
@@ -60,41 +67,61 @@ export class Holders {
     return others;
   }
 
-  #recipientTest(groupKeys: readonly string[]): (alert: Alert) => boolean {
+  /** Whoever the holder pages first can also answer an earlier page, or one in a shared chat. */
+  #recipientTest({ groupKeys, name }: Recipient): (alert: Alert) => boolean {
     const targets = new Set(groupKeys.length === 0 ? [undefined] : groupKeys.map(reassignedToOf));
-    return (alert) => targets.has(this.targetOf(alert));
+    const isFirst = this.#chainTest((steps) => this.#isOnCall(name, steps.slice(0, 1)));
+    return (alert) => targets.has(this.targetOf(alert)) || isFirst(alert, this.targetOf(alert));
   }
 
   /**
    * A user holds the alerts whose chain can page them. Anybody may stand in for an alert's own team, except a user who is
-   * there because some of the alerts were reassigned to them.
+   * there because some of the alerts were reassigned to them. If that user is in several teams, their shift decides.
    */
   #userTest(name: string | undefined, alerts: readonly Alert[]): (alert: Alert) => boolean {
     const { reassignments } = this.#deps;
-    const known = new Map<string, boolean>();
-    const canPage = (alert: Alert, target: string | undefined): boolean => {
-      const origin = this.originOf(alert);
-      if (name === undefined || origin === undefined) return false;
-      const key = `${origin.index} ${target ?? ''}`;
-      const isPaged = known.get(key) ?? this.#canPage(name, origin, target);
-      known.set(key, isPaged);
-      return isPaged;
-    };
+    const isMember = this.#chainTest((steps) => this.#isMember(name, steps));
     const isAssignee = alerts.some((alert) =>
-      reassignments.allOf(alert).some(({ target, isHome }) => !isHome && canPage(alert, target)),
+      reassignments.allOf(alert).some(({ target, isHome }) => !isHome && isMember(alert, target)),
     );
-    return (alert) => {
-      const target = this.targetOf(alert);
-      return (target === undefined && !isAssignee) || canPage(alert, target);
+    if (!isAssignee) return (alert) => this.targetOf(alert) === undefined;
+    const isOnCall = this.#chainTest((steps) => this.#isOnCall(name, steps));
+    const holds = alerts.some((alert) => isOnCall(alert, this.targetOf(alert)))
+      ? isOnCall
+      : isMember;
+    return (alert) => holds(alert, this.targetOf(alert));
+  }
+
+  /** Runs `test` once per chain. Without a target, the chain is that of the alert's own team. */
+  #chainTest(
+    test: (steps: readonly Route[]) => boolean,
+  ): (alert: Alert, target: string | undefined) => boolean {
+    const known = new Map<string, boolean>();
+    return (alert, target) => {
+      const origin = this.originOf(alert);
+      if (origin === undefined) return false;
+      const key = `${origin.index} ${target ?? ''}`;
+      const result = known.get(key) ?? test(this.#stepsOf(origin, target));
+      known.set(key, result);
+      return result;
     };
   }
 
-  #canPage(name: string, origin: Route, target: string | undefined): boolean {
-    const { chains, targets, directory } = this.#deps;
+  #stepsOf(origin: Route, target: string | undefined): readonly Route[] {
+    const { chains } = this.#deps;
     const chain =
       target === undefined ? chains.find(origin)?.chain : chains.preview(origin, target);
-    return (chain ?? [])
-      .flatMap(({ route }) => targets.peopleAt(route.options.receiver))
-      .some((person) => directory.isAuthor(person, name));
+    return (chain ?? []).map(({ route }) => route);
+  }
+
+  #isMember(name: string | undefined, steps: readonly Route[]): boolean {
+    const { targets, directory } = this.#deps;
+    return steps
+      .flatMap(({ options }) => targets.peopleAt(options.receiver))
+      .some((person) => name !== undefined && directory.isAuthor(person, name));
+  }
+
+  #isOnCall(name: string | undefined, steps: readonly Route[]): boolean {
+    return steps.some((route) => notifiesAuthor(route, name, this.#deps));
   }
 }

@@ -134,6 +134,45 @@ describe('an alert that is with another team', () => {
   });
 });
 
+describe('a page from before the reassignment', () => {
+  it.each(['pressKey', 'pressButton'] as const)(
+    'is acknowledged by %s of the person who now holds the alert',
+    async (press) => {
+      const teams = await reassigned();
+      expect(await teams.pagedWithin(5)).toEqual(['dora']);
+      const earlier = teams.lastPage('dora');
+      await teams.reassign('dan', 'dora');
+      await teams[press]('dora', earlier);
+      expect(teams.acknowledged).toEqual([expect.stringMatching(/^h1 by dora/)]);
+    },
+  );
+
+  it("is acknowledged by the holder's button press in a shared chat", async () => {
+    const teams = await reassigned();
+    await teams.pressButton('dan', teams.lastPage('alice'));
+    expect(teams.acknowledged).toEqual([expect.stringMatching(/^h1 by dan/)]);
+  });
+});
+
+describe('a member of both teams', () => {
+  it("keeps the target's escalation while on call only for the own team", async () => {
+    const teams = await TwoTeams.start({ db: ['dan', 'dora', 'alice'] });
+    await teams.reassign('alice', 'db');
+    await teams.fire('h2');
+    await teams.acknowledge('alice');
+    expect(teams.acknowledged).toEqual(['h2 by alice']);
+    expect(await teams.pagedWithin(5)).toEqual(['dora']);
+  });
+
+  it('acknowledges both alerts while on call for both', async () => {
+    const teams = await TwoTeams.start({ db: ['dan', 'bob'] });
+    await teams.reassign('alice', 'db');
+    await teams.fire('h2');
+    await teams.acknowledge('bob');
+    expect(teams.acknowledged).toEqual(['h1 by bob', 'h2 by bob']);
+  });
+});
+
 it('does not include a new alert that was reassigned while the form was open', async () => {
   const teams = await TwoTeams.start();
   const page = await teams.openLink('alice');

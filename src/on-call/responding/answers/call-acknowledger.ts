@@ -73,7 +73,7 @@ export class CallAcknowledger {
 
   /** Resolves after the write. */
   async acknowledge(call: PressedCall, caller: AuditedCaller): Promise<KeyPressResult> {
-    const responder = await this.lookup.responderOf(call.groups);
+    const responder = { ...(await this.lookup.responderOf(call.groups)), name: call.by };
     // An alert that this replica lacks, or knows only as resolved before the call, may be firing on a peer.
     const known = this.service
       .findAlerts(call.fingerprints)

@@ -16,7 +16,7 @@ import { parseMatchersUtf8 } from '../../../labels/matchers/matcher-utf8.ts';
 import { createMatcher } from '../../../labels/matchers/matcher.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import { linkedGroup } from '../../acknowledgements/links.ts';
-import type { HeldByOthers, Responder } from '../../escalation/holders.ts';
+import type { HeldByOthers, Recipient } from '../../escalation/holders.ts';
 import { compareBy, rankOf } from '../../../explain/sort-order.ts';
 import { groupKeysOf, groupLabelsText, type Notified, NotifiedGroups } from './notified-groups.ts';
 
@@ -27,7 +27,7 @@ export interface LinkedAlerts {
   readonly alerts: readonly Alert[];
   /** The mutes of the alerts that an answer covers only if the user selects them. */
   readonly muted: ReadonlyMap<LabelSet, readonly MuteView[]>;
-  readonly responder: Responder;
+  readonly responder: Recipient;
   readonly others: HeldByOthers;
   /** From `linkedGroup`. Includes the groups that continue the link's own after a route edit. */
   readonly groups: ReadonlySet<string>;
@@ -83,7 +83,7 @@ export class LinkedAlertsLookup {
   }
 
   /** Whom the link was sent to. Avoids the scan of `firing` unless that matters. */
-  async responderOf(linked: ReadonlySet<string>): Promise<Responder> {
+  async responderOf(linked: ReadonlySet<string>): Promise<Recipient> {
     return this.groups.current.escalation?.holders.hasReassignments === true
       ? (await this.firing(linked)).responder
       : { kind: 'recipient', groupKeys: [] };
