@@ -54,6 +54,11 @@ describe('a group whose alerts have two holders', () => {
     expect((await teams.acknowledge('alice')).skipped).toEqual(others);
   });
 
+  it('says on the link page that only some of the alerts were reassigned', async () => {
+    const page = await (await mixed()).openLink('alice');
+    expect(page.html).toContain('1 of the alerts below: Reassigned to db by alice');
+  });
+
   it('is acknowledged whole on request', async () => {
     const teams = await mixed();
     await teams.acknowledge('alice', { includeReassigned: true });
