@@ -85,6 +85,10 @@ it("acknowledges only the user's alert, and takes the other one back", async () 
   });
 
   await page.goto(alertPage);
+  await page.getByRole('button', { name: 'Acknowledge', exact: true }).click();
+  await dialog.getByText('Include 1 alert that is with db').waitFor();
+  await dialog.getByRole('heading', { name: 'Acknowledge 1 alert' }).waitFor();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await reassign('person:alice', 'Stops the escalation of db for these alerts.');
   await page.getByText('Returned to platform by alice: Mix').waitFor();
   await page.locator('.timeline').getByText('Returned to platform by alice').waitFor();

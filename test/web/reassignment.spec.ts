@@ -123,3 +123,28 @@ it('wakes the other team once, although the replica that accepted the request is
     people.map(() => ['firing', 'resolved']),
   );
 });
+
+it("names the reassigned alerts in the target's scope", async () => {
+  const replica = cluster.replicas.at(-1) as Replica;
+  const alertOn = (instance: string): typeof ALERT => {
+    const labels = { alertname: 'Mix', team: 'ops', instance };
+    return { labels };
+  };
+  const find = (person: string): Push | undefined =>
+    pushesTo(person).find(({ alerts }) => alerts[0]?.labels['alertname'] === 'Mix');
+  await cluster.postAlerts([alertOn('h1')]);
+  await phones.waitUntil(() => find('alice') !== undefined, 60_000);
+  const phone = await openLink(find('alice') as Push, replica);
+  await phone.getByRole('link', { name: 'db', exact: true }).tap();
+  await phone.getByLabel('Your name').fill('alice');
+  await phone.getByRole('button', { name: 'Reassign to db' }).tap();
+  await phone.getByText('Alerts reassigned.').waitFor();
+  await cluster.postAlerts([alertOn('h2')]);
+
+  const { page: web } = await browser.open('about:blank');
+  await web.setExtraHTTPHeaders({ 'x-forwarded-user': 'dave' });
+  await web.goto(`${replica.server.url}/#/alerts?filter={alertname="Mix"}`);
+  await web.getByText('Reassigned to db by alice · 1 of 2 alerts').waitFor();
+  await web.locator('[data-acknowledge]').first().click();
+  await web.getByRole('dialog').getByText('team="db", and on those reassigned to you.').waitFor();
+});

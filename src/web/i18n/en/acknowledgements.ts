@@ -13,6 +13,8 @@ export const acknowledgements = {
     'Otherwise, muted alerts notify if they still fire when the mute ends.',
   'acknowledge.includeReassigned': 'Include {n} alerts that are with {holder}',
   'acknowledge.includeReassigned_one': 'Include 1 alert that is with {holder}',
+  'acknowledge.assigneeScope':
+    'You can act only on alerts with {scope}, and on those reassigned to you.',
   'acknowledge.includeReassignedText': 'Stops the escalation of {holder} for these alerts.',
   'acknowledge.includeNew': 'Include new alerts with the same name and severity',
   'acknowledge.includeNewText':

@@ -11,6 +11,7 @@ export const acknowledgements = {
   'acknowledge.includeMutedText': '否则，屏蔽结束时仍在触发的告警会照常通知。',
   'acknowledge.includeReassigned': '包含由 {holder} 负责的 {n} 条告警',
   'acknowledge.includeReassigned_one': '包含由 {holder} 负责的 1 条告警',
+  'acknowledge.assigneeScope': '你只能操作带有 {scope} 的告警，以及转派给你的告警。',
   'acknowledge.includeReassignedText': '{holder} 对这些告警的升级将停止。',
   'acknowledge.includeNew': '包含名称和严重程度相同的新告警',
   'acknowledge.includeNewText':
