@@ -146,14 +146,17 @@ describe("a machine's silences", () => {
     expect(await active('pair')).toEqual([]);
   });
 
-  it('move together to another week', async () => {
-    const times = { startsAt: '2099-01-11T20:00:00.000Z', endsAt: '2099-01-11T22:00:00.000Z' };
-    await open(`#/silences/${await createPair('move', times)}/edit`);
+  it.each([
+    ['later', 11],
+    ['earlier', 25],
+  ])('move together to a week %s', async (job, day) => {
+    const times = { startsAt: `2099-01-${day}T20:00:00Z`, endsAt: `2099-01-${day}T22:00:00Z` };
+    await open(`#/silences/${await createPair(job, times)}/edit`);
     await button('Set start and end').click();
     await page.getByLabel('Starts: date').fill('2099-01-18');
     await submit();
     await page.getByText('Silence scheduled').waitFor();
-    const found = await getJson(world.at('api/ext/v1/silences?filter=job%3Dmove'));
+    const found = await getJson(world.at(`api/ext/v1/silences?filter=job%3D${job}`));
     const moved = { startsAt: '2099-01-18T20:00:00.000Z', endsAt: '2099-01-18T22:00:00.000Z' };
     expect((found as SilencesResponse).page).toMatchObject([moved, moved]);
   });
