@@ -53,14 +53,20 @@ export function addressesOf(
   const address = name.includes(':') ? `${host}|\\[${host}\\]${ANY_PORT}` : host + ANY_PORT;
   const shortName = shortNameOf(name);
   const node = shortName === name ? host : `${host}|${shortName}`;
+  // An exporter on this machine may report on others, whose alerts must keep notifying.
+  const ownNode = (label: string): MatcherRecord => matching(label, `|${node}`);
+  const ownInstance = matching(`${EXPORTED_PREFIX}instance`, `|${address}`);
   const byInstance = addressOf(matcher.name === 'instance' ? 'ports' : 'instance', [
     matching('instance', address),
-    // An exporter on this machine may report on others, whose alerts must keep notifying.
-    ...NODE_LABELS.map((label) => matching(label, `|${node}`)),
-    matching(`${EXPORTED_PREFIX}instance`, `|${address}`),
+    ...NODE_LABELS.map(ownNode),
+    ownInstance,
   ]);
   // There is none for `host`, which is as often a website that other machines serve.
-  const byNode = addressOf('node', [{ name: 'node', operator: '=', value: name }]);
+  const byNode = addressOf('node', [
+    { name: 'node', operator: '=', value: name },
+    ownNode(`${EXPORTED_PREFIX}node`),
+    ownInstance,
+  ]);
   return matcher.name === 'node' ? [byInstance] : [byNode, byInstance];
 }
 
