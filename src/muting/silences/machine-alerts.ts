@@ -2,7 +2,14 @@
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { createMatcher, matchesAll } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { hostOf, isMachineName, type Machine, MACHINE_LABELS, shortNameOf } from './machine.ts';
+import {
+  CLUSTER_LABEL,
+  hostOf,
+  isMachineName,
+  type Machine,
+  MACHINE_LABELS,
+  shortNameOf,
+} from './machine.ts';
 
 /** The jobs whose `instance` is an address of the node that their alerts name. `node` is the node exporter's usual job. */
 const NODE_JOB = /^(?!.*blackbox).*(kubelet|cadvisor|node[-_]?exporter)|^node$/;
@@ -21,18 +28,20 @@ export function* machineAlerts<Labels extends Pairs>(
   const context = machine.context.map((each) =>
     createMatcher(each.operator, each.name, each.value),
   );
-  const inContext: Labels[] = [];
+  // Other teams' alerts of the machine still notify, so the matchers of a grant must not hide them.
+  const cluster = context.filter((each) => each.name === CLUSTER_LABEL);
+  const inCluster: Labels[] = [];
   yield* forEachInSteps(firing, (labels) => {
-    if (matchesAll(context, labels)) inContext.push(labels);
+    if (matchesAll(cluster, labels)) inCluster.push(labels);
   });
   const name = machine.name.toLowerCase();
-  const alias = yield* aliasOf(name, inContext);
+  const alias = yield* aliasOf(name, inCluster);
   const alerts: Labels[] = [];
   const qualified = new Set<string>();
-  yield* forEachInSteps(inContext, (labels) => {
+  yield* forEachInSteps(inCluster, (labels) => {
     const names = MACHINE_LABELS.map((label) => nameIn(labels, label));
     const longer = names.filter((each) => each !== name && shortNameOf(each) === name);
-    for (const each of longer) qualified.add(each);
+    if (matchesAll(context, labels)) for (const each of longer) qualified.add(each);
     if (longer.length > 0 || [name, shortNameOf(name), alias].some((each) => names.includes(each)))
       alerts.push(labels);
   });

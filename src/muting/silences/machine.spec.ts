@@ -9,7 +9,7 @@ type Labels = Record<string, string>;
 
 function find(silenced: Labels): Machine | undefined {
   const matchers = Object.entries(silenced).map(([name, value]) => createMatcher('=', name, value));
-  return machineOf(matchers, ['cluster']);
+  return machineOf(matchers, ['cluster', 'team']);
 }
 
 function machine(silenced: Labels): Machine {
@@ -112,6 +112,7 @@ describe("a machine's alerts", () => {
 
   it.each<[Labels, Labels[]]>([
     [{ node: 'a' }, [{ node: 'rabbit@a' }]],
+    [{ node: 'a', team: 'db' }, [{ instance: 'a:9100', team: 'platform' }]],
     [{ node: 'a' }, [{ instance: 'https://A.example.org/health' }]],
     [{ node: 'a' }, [{ instance: 'a:9113', host: 'shop.example.org' }]],
     [{ node: 'a.eu.org' }, [{ instance: 'a:9100' }]],
@@ -130,6 +131,11 @@ describe("a machine's alerts", () => {
     [{ instance: 'n-1:9100' }, [kubelet('0', 'n-1:9100'), { node: '0', instance: 'n-2:9100' }]],
   ])('of %j exclude the last of %j', (silenced, firing) => {
     expect(includesLast(silenced, firing)).toBe(false);
+  });
+
+  it('do not make its name ambiguous with a domain that the silence cannot match', () => {
+    const firing = [{ instance: 'a.eu.org', team: 'db' }, { instance: 'a.us.org' }];
+    expect(search({ node: 'a', team: 'db' }, firing).isAmbiguous).toBe(false);
   });
 
   it('make its name ambiguous if they have it in two domains', () => {

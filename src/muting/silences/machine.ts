@@ -7,6 +7,8 @@ import type { MatcherRecord } from '../../state/records/records.ts';
 
 const NODE_LABELS = ['node', 'host', 'hostname', 'exported_node'];
 const ADDRESS_LABELS = ['instance', 'exported_instance'];
+/** Node names and addresses repeat between clusters. */
+export const CLUSTER_LABEL = 'cluster';
 export const MACHINE_LABELS = [...NODE_LABELS, ...ADDRESS_LABELS];
 
 /** Includes IPv4 addresses. A plain number is a NUMA node or a member ID, which every machine may have. */

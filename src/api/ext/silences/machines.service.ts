@@ -5,7 +5,7 @@ import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
 import { createMatcher, type Matcher } from '../../../labels/matchers/matcher.ts';
 import { type MachineAlerts, machineAlerts } from '../../../muting/silences/machine-alerts.ts';
-import { addressesOf, machineOf } from '../../../muting/silences/machine.ts';
+import { addressesOf, CLUSTER_LABEL, machineOf } from '../../../muting/silences/machine.ts';
 import type { MatcherRecord } from '../../../state/records/records.ts';
 import type { Caller } from '../../access/caller.ts';
 import { parseField } from '../common/errors.ts';
@@ -31,8 +31,7 @@ export class MachinesService {
     caller: Caller,
   ): Promise<FoundMachine | undefined> {
     const granted = caller.permissions?.grants.flatMap((grant) => grant.matchers) ?? [];
-    // Node names and addresses repeat between clusters.
-    const machine = machineOf(matchers, ['cluster', ...granted.map(({ name }) => name)]);
+    const machine = machineOf(matchers, [CLUSTER_LABEL, ...granted.map(({ name }) => name)]);
     if (machine === undefined) return undefined;
     compileMatchers('matchers', matchers);
     const found = await this.slices.run(machineAlerts(machine, this.lookup.firing()));
