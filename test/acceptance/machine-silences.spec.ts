@@ -181,8 +181,9 @@ describe("a machine's silences", () => {
 
 it("keeps a machine's silences within the grant, and saves none if they exceed a limit together", async () => {
   const files = new AccessFiles(`access:
-  tokens: [{ name: db, token_file: db.key }]
+  tokens: [{ name: db, token_file: db.key }, { name: node, token_file: node.key }]
   grants:
+    - { to: ['token:node'], role: responder, matchers: ['node="a"'] }
     - { to: ['token:db'], role: responder, matchers: ['team="db"'] }
     - { to: [anyone], role: sender }`);
   const flags = [...files.flags, '--silences.max-silences=3'];
@@ -199,6 +200,14 @@ it("keeps a machine's silences within the grant, and saves none if they exceed a
       matchers: expect.arrayContaining([expect.objectContaining({ name: 'team' })]),
     };
     expect(JSON.parse(text)).toMatchObject([inGrant, inGrant]);
+
+    // This grant covers the silence of the node, but not that of its instance.
+    const partial = clientOf(limited.url, bearer('node'));
+    const listed = await partial('GET', '/api/ext/v1/silences?collapse=related');
+    const { page } = JSON.parse(listed.text) as SilencesResponse;
+    expect(page).toMatchObject([{ outOfScope: true }]);
+    const ids = page.map(({ id }) => id);
+    expect((await partial('POST', '/api/ext/v1/silences/expire', { ids })).status).toBe(403);
   } finally {
     await limited.stop();
     files.remove();

@@ -90,7 +90,11 @@ export class SilencesController {
       offset,
     });
     const page = await this.slices.run(
-      mapInSteps(response.page, (each) => caller.markSilence(each, each.matcherSets)),
+      mapInSteps(response.page, (each) => {
+        // Related silences change together, so all must be in scope.
+        const sets = [each, ...(each.related ?? [])].flatMap(({ matcherSets }) => matcherSets);
+        return caller.markSilence(each, sets);
+      }),
     );
     return this.slices.run(withETag({ ...response, page }, ifNoneMatch, reply));
   }
