@@ -184,6 +184,7 @@ const machinePreviewSchema = model('MachinePreview', 'The machine that a silence
     oneOf(['fixed', 'open', 'ambiguous']),
     '`any-domain` applies only to `open`. A `fixed` name has a domain or is an IP address. An `ambiguous` one fires in several domains.',
   ),
+  fullName: optional(string(), 'Its name with a domain, as a firing alert has it.'),
   uncovered: integer(
     'Number of firing alerts that may belong to it, and that no silence of the request matches.',
   ),

@@ -126,18 +126,22 @@ describe('the silence form', () => {
     expect(await silenced()).toEqual(['A', 'B', 'C']);
   });
 
-  it('covers the whole machine of an instance only on request, and other domains unless declined', async () => {
+  it('covers the whole machine of an instance, and other domains, only on request', async () => {
     await world.post([
       alertOf('A', { node: 'app-1' }),
       alertOf('B', { instance: 'app-1:9100' }),
       alertOf('C', { instance: 'app-1:9187' }),
-      alertOf('D', { instance: 'app-1.example.org:9100' }),
+      alertOf('D', { instance: 'app-1.us.example.org:9100' }),
     ]);
     const page = await openForm('instance="app-1:9100"');
     await page.getByRole('button', { name: 'Silence 1 alert for 2h' }).waitFor();
     await page.getByLabel('Silence the whole machine app-1').check();
+    await page.getByRole('button', { name: 'Silence 3 alerts for 2h' }).waitFor();
+    const anyDomain = page.getByLabel('in any domain, such as app-1.us.example.org');
+    await anyDomain.check();
+    await page.getByText('This also silences any other machine named app-1.').waitFor();
     await page.getByRole('button', { name: 'Silence 4 alerts for 2h' }).waitFor();
-    await page.getByLabel('Include app-1 in any domain').uncheck();
+    await anyDomain.uncheck();
     await page.getByRole('button', { name: 'Silence 3 alerts for 2h' }).click();
     await page.locator('.facts').waitFor();
     expect(await silenced()).toEqual(['A', 'B', 'C']);

@@ -19,6 +19,8 @@ export interface MachineAlerts<Labels> {
   readonly alerts: readonly Labels[];
   /** Whether they have its name in several domains, so that it is the name of several machines. */
   readonly isAmbiguous: boolean;
+  /** Its name with a domain, as one of them has it. */
+  readonly fullName: string | undefined;
 }
 
 export function* machineAlerts<Labels extends Pairs>(
@@ -45,7 +47,7 @@ export function* machineAlerts<Labels extends Pairs>(
     if (longer.length > 0 || [name, shortNameOf(name), alias].some((each) => names.includes(each)))
       alerts.push(labels);
   });
-  return { alerts, isAmbiguous: qualified.size > 1 };
+  return { alerts, isAmbiguous: qualified.size > 1, fullName: [...qualified][0] };
 }
 
 /** The address of a node, or the node of an address, if a kubelet or node exporter has both. Otherwise `name`. */

@@ -1,5 +1,7 @@
 import type { ReactElement } from 'react';
+import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { type Draft, keepsRelated, machineOfDraft } from './draft.ts';
 import type { Affected } from './use-affected.ts';
 
@@ -17,7 +19,7 @@ export function MachineFields({
   const { machine, addresses = [] } = preview.data ?? {};
   // Without matchers, the query is disabled and keeps its previous response.
   if (machine === undefined || matchers.length === 0) return null;
-  const { name, domain, uncovered } = machine;
+  const { name, domain, uncovered, fullName = `${name}.example.org` } = machine;
   const scope = machineOfDraft(draft);
   const isWhole = scope !== 'none' && addresses.length > 0;
   // A saved silence keeps its domains, even if its name has turned out to be ambiguous.
@@ -29,7 +31,7 @@ export function MachineFields({
           <input
             type="checkbox"
             checked={isWhole}
-            onChange={() => onChange({ machine: isWhole ? 'none' : 'any-domain' })}
+            onChange={() => onChange({ machine: isWhole ? 'none' : 'exact' })}
           />
           <strong>{t('machine.whole', { name })}</strong>
         </label>
@@ -45,8 +47,11 @@ export function MachineFields({
             checked={scope === 'any-domain'}
             onChange={() => onChange({ machine: scope === 'exact' ? 'any-domain' : 'exact' })}
           />
-          {t('machine.anyDomain', { name })}
+          {t('machine.anyDomain', { name, fullName: visibleText(fullName) })}
         </label>
+      )}
+      {isWhole && hasDomains && scope === 'any-domain' && (
+        <WarningBox>{t('machine.namesakes', { name })}</WarningBox>
       )}
       {domain === 'ambiguous' && <p>{t('machine.ambiguous', { name })}</p>}
       {uncovered > 0 && <p>{t('machine.uncovered', { n: uncovered, name })}</p>}

@@ -153,7 +153,7 @@ export class SilencesService {
   }
 
   *#previewMachine(
-    { name, alerts, isAmbiguous }: FoundMachine,
+    { name, alerts, isAmbiguous, fullName }: FoundMachine,
     sets: readonly (readonly Matcher[])[],
     limit: number,
   ): Steps<PreviewResponse['machine']> {
@@ -163,7 +163,8 @@ export class SilencesService {
     });
     const open = isAmbiguous ? 'ambiguous' : 'open';
     const page = yield* this.lookup.mostSevere([uncovered], limit);
-    return { name, domain: lacksDomain(name) ? open : 'fixed', uncovered: uncovered.length, page };
+    const domain = lacksDomain(name) ? open : 'fixed';
+    return { name, domain, ...(fullName && { fullName }), uncovered: uncovered.length, page };
   }
 
   /** `expire` returns whether the silence exists. */
