@@ -147,6 +147,33 @@ describe('the silence form', () => {
     expect(await silenced()).toEqual(['A', 'B', 'C']);
   });
 
+  it('covers no domain if the name was shown as ambiguous, even if it no longer is', async () => {
+    const [eu, us] = [
+      alertOf('Eu', { instance: 'db.eu.org' }),
+      alertOf('Us', { instance: 'db.us.org' }),
+    ];
+    await world.post([eu, us]);
+    const page = await openForm('node="db"');
+    await page.getByText('db has alerts in several domains').waitFor();
+    await page.route('**/v1/silences', async (route) => {
+      await world.post([{ ...eu, endsAt: new Date().toISOString() }]);
+      await route.continue();
+    });
+    await page.locator('button[type=submit]').click();
+    await page.locator('.facts').waitFor();
+    expect(await silenced()).toEqual([]);
+  });
+
+  it('saves only the matchers until it has shown the machine', async () => {
+    const page = await open('#/silences/new?comment=Reboot');
+    await page.route('**/silences/preview', () => undefined);
+    await page.getByLabel('Created by').fill('ada');
+    await page.getByRole('combobox', { name: 'Matchers' }).fill('node=db');
+    await page.locator('button[type=submit]').click();
+    await page.locator('.facts').waitFor();
+    expect(await getJson(`${world.server.url}/api/v2/silences`)).toHaveLength(1);
+  });
+
   it('creates one silence for only some alerts of a node', async () => {
     const page = await openForm('node="worker-3"');
     await page.getByLabel('Silence the whole machine').waitFor();

@@ -64,7 +64,7 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
     <div ref={raiseToasts} className="page silence-form">
       <Form
         submitLabel={isNew ? createLabel : t('silences.save')}
-        onSubmit={useSave(editor)}
+        onSubmit={useSave(editor, affected)}
         onCancel={leave(() => goBack(start.id === undefined ? '#/alerts' : silenceHref(start.id)))}
       >
         <h1>{t(isNew ? 'silences.new' : 'silences.change')}</h1>

@@ -8,12 +8,16 @@ import { saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import type { Editor } from '../ui/form/use-edit.tsx';
 import { useClockText } from '../ui/time.tsx';
-import { keepsRelated, machineOfDraft, matchersOfDraft, type Draft } from './draft.ts';
+import { keepsRelated, machineToSave, matchersOfDraft, type Draft } from './draft.ts';
 import { sameMatchers } from './scope.ts';
 import { nameOfSilence } from './silence-matchers.tsx';
+import type { Affected } from './use-affected.ts';
 
 /** Returns the action that applies the user's changes to the current silence, and opens its page. */
-export function useSave({ current, save, change, forget }: Editor<Draft>): () => Promise<string> {
+export function useSave(
+  { current, save, change, forget }: Editor<Draft>,
+  { preview }: Affected,
+): () => Promise<string> {
   const t = useT();
   const clock = useClockText();
   const [formKey, setFormKey] = useState(randomId);
@@ -28,7 +32,7 @@ export function useSave({ current, save, change, forget }: Editor<Draft>): () =>
       key,
       id,
       matchers,
-      ...(!keepsRelated(draft) && { machine: machineOfDraft(draft) }),
+      ...(!keepsRelated(draft) && { machine: machineToSave(draft, preview.data?.machine) }),
       createdBy,
       comment,
       annotations,
