@@ -147,6 +147,15 @@ describe('the silence form', () => {
     expect(await silenced()).toEqual(['A', 'B', 'C']);
   });
 
+  it('counts and names the alerts of the whole machine in the scope of a node', async () => {
+    await world.post([alertOf('A', { node: 'app-1' }), alertOf('B', { instance: 'app-1:9100' })]);
+    const page = await open('#/silences/new?scope=group&filter={alertname="A",node="app-1"}');
+    await page.getByRole('button', { name: 'Node app-1 2' }).click();
+    await page.getByText(/^Firing now: (A, B|B, A)$/).waitFor();
+    await page.getByLabel('Silence the whole machine').uncheck();
+    await page.getByRole('button', { name: 'Node app-1 1' }).waitFor();
+  });
+
   it('covers no domain if the name was shown as ambiguous, even if it no longer is', async () => {
     const [eu, us] = [
       alertOf('Eu', { instance: 'db.eu.org' }),

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
+import type { MachineScope } from '../../contract/silences.ts';
 import { useWithinScope } from '../access/within-scope.ts';
 import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -7,11 +8,13 @@ import { usePreview } from '../queries/silences.ts';
 import { useCount, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
-import { matchersOfDraft, type Draft } from './draft.ts';
+import { machineOfDraft, matchersOfDraft, type Draft } from './draft.ts';
 import { sameMatchers, scopesOf, unrestrictedNames, type Scope } from './scope.ts';
 
 /** The number of matching alerts whose labels are considered. */
 const SAMPLE_SIZE = 50;
+
+type Preset = Scope & { readonly machine: MachineScope };
 
 export interface ScopesProps {
   /** The alert that the user came from. */
@@ -36,7 +39,9 @@ export function Scopes({ alert, linked, draft, onChange }: ScopesProps): ReactEl
   const scopes = offered.flatMap((scope, index) => {
     const own = sets[index];
     const isFirst = own && sets.findIndex((each) => each && sameMatchers(each, own)) === index;
-    return isFirst ? { ...scope, matchers: own } : [];
+    if (!isFirst) return [];
+    const machine = machineOfDraft({ ...draft, matchers: own, typed: '' });
+    return { ...scope, matchers: own, machine };
   });
   const matchers = matchersOfDraft(draft);
   const current = scopes.find((scope) => sameMatchers(matchers, scope.matchers));
@@ -85,10 +90,10 @@ export function Scopes({ alert, linked, draft, onChange }: ScopesProps): ReactEl
 }
 
 /** Names the alerts that a node or instance scope silences, because a phone shows the preview only below the form. */
-function MachineNote({ scope }: { readonly scope: Scope }): ReactElement {
+function MachineNote({ scope }: { readonly scope: Preset }): ReactElement {
   const t = useT();
   const { page = [], alerts = 0 } =
-    usePreview({ matchers: scope.matchers, limit: SAMPLE_SIZE }).data ?? {};
+    usePreview({ matchers: scope.matchers, machine: scope.machine, limit: SAMPLE_SIZE }).data ?? {};
   const names = new Set(page.map(({ labels }) => labels['alertname'] ?? t('alerts.noName')));
   const firing = [...names, ...(alerts > page.length ? ['…'] : [])].join(', ');
   return (
@@ -130,13 +135,13 @@ function ScopeButton({
   isChosen,
   onChoose,
 }: {
-  readonly scope: Scope;
+  readonly scope: Preset;
   readonly isChosen: boolean;
   readonly onChoose: () => void;
 }): ReactElement | null {
   const t = useT();
   const count = useCount();
-  const preview = usePreview({ matchers: scope.matchers, limit: 0 });
+  const preview = usePreview({ matchers: scope.matchers, machine: scope.machine, limit: 0 });
   if (preview.data?.forbidden && !isChosen) return null;
   return (
     <button type="button" className="preset scope" aria-pressed={isChosen} onClick={onChoose}>
