@@ -68,6 +68,7 @@ it("offers no action on the previous filter's rows while the new ones load", asy
   await page.route(/\/alerts\?.*New/, (route) => response.promise.then(() => route.continue()));
   await page.goto(world.at('#/alerts?filter=job%3DNew'));
   await page.getByRole('status').getByText('Loading').waitFor();
+  await page.locator('.state-toggle-active .count', { hasText: '·' }).waitFor();
   await page.locator('[data-index]', { hasText: 'Old' }).hover();
   for (const key of ['Shift+X', 'x', 'a']) await page.keyboard.press(key);
   expect(await page.locator('.list-row:not([inert]), .selection-bar').count()).toBe(0);

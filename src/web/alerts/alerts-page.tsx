@@ -49,6 +49,7 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
   useShortcuts({ '/': () => inputRef.current?.focus() });
   const rejected = first.error instanceof ApiError && first.error.status === 400;
   const context = useListContext(view, listing, first.data);
+  const current = first.isPlaceholderData ? undefined : first.data;
   return (
     <ListContext value={context}>
       <div className="alerts-page">
@@ -68,7 +69,8 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
           <Toolbar
             view={view}
             counts={first.data?.counts}
-            shown={first.data?.alerts}
+            isStale={first.isPlaceholderData}
+            shown={current?.alerts}
             selection={listing}
             onChange={change}
           >
@@ -76,7 +78,7 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
           </Toolbar>
         </div>
         <HeldAlerts of={first.data?.heldAlerts} />
-        {first.data?.reassignedOutside?.map(({ team, receiver, alerts: n }) => (
+        {current?.reassignedOutside?.map(({ team, receiver, alerts: n }) => (
           <WarningBox key={receiver} role="status">
             <a className="text-link" href={alertsHref({ ...view, matchers: [], receiver })}>
               {t('reassign.outside', { n, team })}

@@ -19,6 +19,8 @@ import { severitiesIn, toggleSeverity, withoutSeverity } from './severity-filter
 interface ToolbarProps {
   readonly view: AlertsView;
   readonly counts: StateCounts | undefined;
+  /** Whether `counts` are the previous filter's. They then only keep the toggles in place. */
+  readonly isStale: boolean;
   /** How many alerts the list shows. */
   readonly shown: number | undefined;
   readonly selection: AlertSelection;
@@ -100,7 +102,7 @@ function SeverityToggles({ view, selection, onChange }: ToolbarProps): ReactElem
           >
             <span className="severity-dot" />
             <span className="severity-name">{nameOf(value)}</span>{' '}
-            <span className="count">{count(alerts)}</span>
+            <span className="count">{response.isPlaceholderData ? '·' : count(alerts)}</span>
           </button>
         ))}
     </div>
@@ -108,7 +110,7 @@ function SeverityToggles({ view, selection, onChange }: ToolbarProps): ReactElem
 }
 
 /** One toggle per state. Time-muted is hidden if the configuration has no time intervals. */
-function StateToggles({ view, counts, onChange }: ToolbarProps): ReactElement {
+function StateToggles({ view, counts, isStale, onChange }: ToolbarProps): ReactElement {
   const t = useT();
   const count = useCount();
   const hasTimeIntervals = (useConfiguration().data?.timeIntervals.length ?? 0) > 0;
@@ -131,7 +133,9 @@ function StateToggles({ view, counts, onChange }: ToolbarProps): ReactElement {
           onClick={() => toggle(state)}
         >
           <span>{t(`state.${state}`)}</span>{' '}
-          <span className="count">{counts === undefined ? '·' : count(counts[state])}</span>
+          <span className="count">
+            {counts === undefined || isStale ? '·' : count(counts[state])}
+          </span>
         </button>
       ))}
     </div>
