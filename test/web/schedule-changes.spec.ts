@@ -106,8 +106,13 @@ it('reports totals and unknown hours, and keeps last month in the URL and the CS
   await page.getByRole('columnheader', { name: 'Unknown' }).waitFor();
   await page.getByRole('row', { name: /^alice Total/ }).waitFor();
 
+  const response = Promise.withResolvers();
+  await page.route(/on-call-report\?/, (route) => response.promise.then(() => route.continue()));
   await page.getByRole('button', { name: 'Last month' }).click();
   await page.waitForURL(/month=\d{4}-\d\d&timeZone=Europe/);
+  await page.getByRole('link', { name: 'Download CSV' }).waitFor({ state: 'detached' });
+  response.resolve(undefined);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
   const month = /month=([\d-]+)/.exec(page.url())?.[1] ?? '';
   await page.reload();
   await page

@@ -76,6 +76,8 @@ export function useOnCallReport(query: Query): UseQueryResult<OnCallReport> {
   return useQuery({
     queryKey: ['on-call-report', query],
     gcTime: 0,
+    // The hours and the CSV of the previous period must not pass for those of the chosen one.
+    placeholderData: () => undefined,
     queryFn: ({ signal }) => getJson<OnCallReport>(`${EXT}/on-call-report`, query, signal),
   });
 }
