@@ -96,6 +96,10 @@ describe('silencing a machine', () => {
     const preview = await call<PreviewResponse>('POST', 'ext/v1/silences/preview', { matchers });
     expect(preview.addresses?.map(({ name }) => name)).toEqual(['n-1', 'n-1']);
     expect(await uncovered('numa', { instance: 'n-1:9100' })).toEqual([]);
+    const ofNumaNode = { matchers: matchersOf({ cluster: 'numa', node: '0' }) };
+    expect(await call('POST', 'ext/v1/silences/preview', ofNumaNode)).toEqual(
+      expect.not.objectContaining({ addresses: expect.anything() }),
+    );
     await save(requestOf('numa', { instance: 'n-1:9100' }));
     expect(await notifying('numa')).toEqual(['Other']);
   });
