@@ -117,7 +117,7 @@ describe.each(sampleOf(releasesSince('4c4b4514')))('after an upgrade from %s', (
     await startAt(fixture.killedAtMs + HOUR_MS);
     // Carol has not acknowledged the reassigned alert, so it returns to its team.
     const returned = releasesSince('2edfb97a').includes(release)
-      ? ['/dave/call Reassigned', '/dave/push Reassigned']
+      ? ['/chat [RETURNED] Reassigned to ops', '/dave/call Reassigned', '/dave/push Reassigned']
       : [];
     expect(await takeDeliveries('Escalating', 'ManualPage', 'Requested', ...returned)).toEqual([
       '/bob/call Escalating',

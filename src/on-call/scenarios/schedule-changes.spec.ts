@@ -203,13 +203,15 @@ describe('an override', () => {
     await remove(id);
     await remove(id);
     expect(overrides.pending()).toEqual([]);
-    await expect(remove('unknown')).rejects.toMatchObject({ status: 404 });
+    await expect(remove('unknown')).rejects.toMatchObject({ code: 'not_found' });
   });
 
   it('is kept in the record of shifts, after which its period is unknown', async () => {
     let { engine } = await start(['--on-call.retention=156h']);
     const atMs = engine.clock.now();
     await engine.override('ops', 'carol', HOUR_MS);
+    // A server computes no time before its first record.
+    await engine.settle(engine.app.get(ShiftRecorder).update());
     const report = async (downtimeMs: number): Promise<unknown> => {
       engine = await engine.crash(downtimeMs);
       const { schedules } = servicesOf(engine);

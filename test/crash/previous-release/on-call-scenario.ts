@@ -78,17 +78,17 @@ receivers:
   },
 };
 
-/** Each group's next step. Due times are cut to the minute, because releases round them differently. */
+/** Each group's next step. Due times are cut to the minute, because releases round them differently. 0.14.0 forecast no return. */
 async function nextStepsOf(url: string): Promise<string[]> {
   const steps: string[] = [];
   for (const { id, labels } of await groupsOf(url)) {
     const { followUps = [] } = (await getJson(`${url}/api/ext/v1/groups/${id}`)) as {
       readonly followUps?: readonly Readonly<
-        Record<'person' | 'method' | 'unless' | 'dueAt', string>
+        Record<'person' | 'method' | 'unless' | 'dueAt', string> & { returnsTo?: string }
       >[];
     };
-    for (const { person, method, unless, dueAt } of followUps)
-      if (unless === 'acknowledged')
+    for (const { person, method, unless, dueAt, returnsTo } of followUps)
+      if (unless === 'acknowledged' && returnsTo === undefined)
         steps.push(`${labels['alertname']}: ${person}/${method} at ${dueAt.slice(0, 16)}`);
   }
   return steps.sort();

@@ -20,9 +20,13 @@ export function withReassignment(scenario: Scenario): Scenario {
     async snapshotOf(url) {
       const ext = `${url}/api/ext/v1`;
       const report = `${ext}/on-call-report?from=2099-01-05T00:00:00Z`;
+      const reassigned = await listFields(`${ext}/alerts`, 'page', ['labels', 'reassigned']);
       return {
         ...(await scenario.snapshotOf(url)),
-        reassignments: await listFields(`${ext}/alerts`, 'page', ['labels', 'reassigned']),
+        // 0.14.0 had neither of these fields, which the server derives from the others.
+        reassignments: reassigned.map((text) =>
+          text.replace(/"kind":"reassigned",/, '').replace(/"holder":"carol",/, ''),
+        ),
         pages: await listFields(report, 'rows', ['person', 'schedule', 'pages']),
       };
     },
