@@ -37,6 +37,7 @@ export class ShiftRecorder {
   readonly #views = new Map<string, View>();
   /** Everything before this time is recorded. Undefined before the first update. */
   #untilMs: number | undefined;
+  readonly #startedAtMs: number;
   #nextChangeMs = -Infinity;
   #overridesRevision: number | undefined;
   /** Weak, so that a replaced configuration can be collected. */
@@ -54,6 +55,7 @@ export class ShiftRecorder {
     private readonly clock: Clock,
     scheduler: Scheduler,
   ) {
+    this.#startedAtMs = Math.floor(clock.now());
     scheduler.every('shift record', INTERVAL_MS, () => this.update(), { isOptional: () => true });
   }
 
@@ -95,6 +97,7 @@ export class ShiftRecorder {
     const period = { startsAtMs: this.#unrecordedSinceMs(nowMs), endsAtMs: nowMs };
     const [isFirst, isChanged] = [this.#untilMs === undefined, this.#isChanged];
     const isDowntime = nowMs - period.startsAtMs > MAX_PAUSE_MS;
+    const isNew = this.uptime.lastCheckpointMs(nowMs) === -Infinity;
     // Downtime is computed only as far back as overrides are stored.
     const knownSinceMs = isDowntime ? Math.ceil(this.overrides.knownSinceMs) : -Infinity;
     const known = { ...period, startsAtMs: Math.max(period.startsAtMs, knownSinceMs) };
@@ -110,7 +113,8 @@ export class ShiftRecorder {
       const { initial, changes, current } = observe(roster, name, known);
       const observed: DutyChange[] = [];
       if (known.startsAtMs > period.startsAtMs) observed.push({ atMs: period.startsAtMs });
-      if (isDowntime || (!isFirst && !isSameDuty(initial.duty, view?.duty))) observed.push(initial);
+      if (isDowntime || (isFirst ? isNew : !isSameDuty(initial.duty, view?.duty)))
+        observed.push(initial);
       observed.push(...changes);
       if (isCheckpoint) observed.push({ atMs: nowMs, duty: current.duty });
       const mark = (change: DutyChange): DutyChange =>
@@ -122,15 +126,17 @@ export class ShiftRecorder {
     }
     this.#nextChangeMs = Math.min(...Array.from(this.#views.values(), ({ untilMs }) => untilMs));
     this.#untilMs = nowMs;
-    if (isCheckpoint && this.#views.size > 0) this.uptime.checkpoint(nowMs);
+    if (isCheckpoint && this.#views.size > 0)
+      this.uptime.checkpoint(isDowntime ? nowMs : period.startsAtMs, nowMs);
   }
 
-  /** A reloaded configuration says nothing about the time before it, and neither does the first one. */
+  /** A reloaded configuration says nothing about the time before it, and a new record begins when the server started. */
   #unrecordedSinceMs(nowMs: number): number {
     const untilMs = this.#untilMs ?? -Infinity;
     if (nowMs - untilMs <= MAX_PAUSE_MS) return Math.min(nowMs, this.#isReloaded ? nowMs : untilMs);
     const checkpointMs = this.uptime.lastCheckpointMs(nowMs);
-    return checkpointMs === -Infinity ? nowMs : Math.max(checkpointMs, this.log.retainedSinceMs);
+    if (checkpointMs > -Infinity) return Math.max(checkpointMs, this.log.retainedSinceMs);
+    return Math.min(nowMs, this.#untilMs ?? this.#startedAtMs);
   }
 }
 

@@ -206,11 +206,20 @@ describe('an override', () => {
     await expect(remove('unknown')).rejects.toMatchObject({ code: 'not_found' });
   });
 
+  it('is known from the start of a new installation, before the first record', async () => {
+    const { engine, schedules } = await start();
+    const atMs = engine.clock.now();
+    await engine.override('ops', 'carol', HOUR_MS);
+    await engine.until('04:00:02');
+    const { shifts } = await engine.settle(schedules.shifts('ops', atMs, atMs + HOUR_MS));
+    expect(shifts.map(({ member }) => member)).toEqual(['carol']);
+  });
+
   it('is kept in the record of shifts, after which its period is unknown', async () => {
     let { engine } = await start(['--on-call.retention=156h']);
     const atMs = engine.clock.now();
     await engine.override('ops', 'carol', HOUR_MS);
-    // A server computes no time before its first record.
+    // Without a record, the restart would look like a new installation.
     await engine.settle(engine.app.get(ShiftRecorder).update());
     const report = async (downtimeMs: number): Promise<unknown> => {
       engine = await engine.crash(downtimeMs);

@@ -54,11 +54,12 @@ export class Uptime {
     return periods;
   }
 
-  checkpoint(nowMs: number): void {
+  /** Extends the current run, or else begins one at `sinceMs`. */
+  checkpoint(sinceMs: number, nowMs: number): void {
     const current = this.#startedBy(nowMs).find(({ endsAtMs }) => nowMs - endsAtMs <= MAX_PAUSE_MS);
     const expiresAtMs = nowMs + Math.ceil(this.flags.onCallRetentionMs);
     this.#runs.put(
-      { startsAtMs: current?.startsAtMs ?? nowMs, endsAtMs: nowMs, expiresAtMs },
+      { startsAtMs: current?.startsAtMs ?? sinceMs, endsAtMs: nowMs, expiresAtMs },
       nowMs,
     );
   }
