@@ -22,6 +22,7 @@ import { describeDelivery } from './previous-release/on-call-scenario.ts';
 import { listFields } from './previous-release/scenario.ts';
 import { requestTestCall } from './previous-release/test-call-scenario.ts';
 import { Victim } from './victim.ts';
+import { withoutLateAnnouncement } from './previous-release/reassignment-scenario.ts';
 
 jest.setTimeout(300_000);
 const DELIVERY_LIMIT_MS = 120_000;
@@ -46,7 +47,7 @@ describe.each(sampleOf(releasesSince('4c4b4514')))('after an upgrade from %s', (
       DELIVERY_LIMIT_MS,
     );
     await untilFlushedTwice(victim.url);
-    return sink.deliveries.splice(0).map(describeDelivery).sort();
+    return withoutLateAnnouncement(sink.deliveries.splice(0)).map(describeDelivery).sort();
   }
 
   beforeAll(async () => {

@@ -17,6 +17,7 @@ import { Postgres } from '../support/postgres.ts';
 import { startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { withPostgres } from '../support/with-postgres.ts';
+import { withoutLateAnnouncement } from '../crash/previous-release/reassignment-scenario.ts';
 
 withPostgres(() => {
   let postgres: Postgres;
@@ -63,7 +64,7 @@ withPostgres(() => {
       const notShared = disk === 'an empty' &&
         ['ac3e5e2', 'd24e23d1'].includes(release) && { escalations: expect.anything() };
       expect(await scenario.snapshotOf(server.url)).toEqual({ ...snapshot, ...notShared });
-      expect(sink.deliveries).toEqual([]);
+      expect(withoutLateAnnouncement(sink.deliveries)).toEqual([]);
     },
     90_000,
   );

@@ -1,5 +1,6 @@
 import { alertNamed } from './on-call-scenario.ts';
 import { listFields, type Scenario } from './scenario.ts';
+import type { Delivery } from '../../support/webhook-sink.ts';
 
 /**
  * The additions of release 2edfb97a: an alert that is reassigned to Carol, the page counts of the on-call report, and an
@@ -31,4 +32,9 @@ export function withReassignment(scenario: Scenario): Scenario {
       };
     },
   };
+}
+
+/** 0.14.0 announced no reassignment, so an upgraded server announces this recent one, some seconds after it starts. */
+export function withoutLateAnnouncement(deliveries: readonly Delivery[]): readonly Delivery[] {
+  return deliveries.filter(({ text }) => !text.includes('[REASSIGNED] Reassigned to carol'));
 }
