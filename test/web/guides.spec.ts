@@ -22,7 +22,7 @@ async function openHelp(page: Page): Promise<void> {
 }
 
 it.each([
-  ['#/routes', ['Routing and timers', 'Explain and history']],
+  ['#/routes', ['Routing and timers', 'Inhibition', 'Explain and history']],
   ['#/planned', ['Maintenance windows', 'Silences']],
 ])('offers the guides of %s, above the shortcuts', async (hash, guides) => {
   const { page } = await browser.open(world.at(hash), { phone: true });
