@@ -23,7 +23,7 @@ export interface AuditedOperation extends Pick<
   readonly claimedUser?: string;
 }
 
-/** Who made a request. */
+/** The client of a request, as its audit entry records it. */
 export interface AuditedCaller {
   /** Undefined for an anonymous client. */
   readonly identity: Identity | undefined;

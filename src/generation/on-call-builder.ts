@@ -24,7 +24,7 @@ export interface PlanInput {
   readonly generation: () => Generation;
 }
 
-/** What the notification pipeline is built from. */
+/** The integrations and hooks that the notification pipeline needs. `attach` completes on-call once it exists. */
 export interface OnCallPlan extends Pick<Generation, 'integrations' | 'integrationPool'> {
   readonly acknowledged: NonNullable<PipelineDependencies['acknowledged']>;
   readonly responders: PipelineDependencies['responders'];

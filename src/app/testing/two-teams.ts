@@ -146,7 +146,7 @@ export class TwoTeams {
     return latest.flatMap(({ person }) => person ?? []);
   }
 
-  /** Of all alerts, unless `instances` names some. */
+  /** Without `instances`, returns the fingerprints of all alerts. */
   fingerprints(...instances: readonly string[]): string[] {
     return this.replica(0)
       .firing.filter(

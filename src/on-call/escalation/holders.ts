@@ -12,7 +12,7 @@ export interface Recipient {
   readonly name?: string;
 }
 
-/** Who acts on alerts. */
+/** A user of the API or web UI, or the recipient of a notification. */
 export type Responder = { readonly kind: 'user'; readonly name: string | undefined } | Recipient;
 
 /** The name of the holder of each alert that is not the responder's. */

@@ -3,7 +3,7 @@ import { createMatcher } from '../../../labels/matchers/matcher.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { Caller } from '../../access/caller.ts';
 
-/** What a scoped responder must add to valid matchers, or whom to ask instead. The server never rewrites a silence itself. */
+/** The matchers that a responder's scope still requires, or else the alerts' owner. The server never rewrites a silence. */
 export function scopeAdvice(
   { matchers, labels }: PreviewRequest,
   { responderScope: scope }: Caller,
