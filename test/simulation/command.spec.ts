@@ -42,6 +42,12 @@ describe('npm run simulate', () => {
     expect(status).toBe(0);
   });
 
+  it('runs a plan on the previous release', () => {
+    const { status, stdout, stderr } = simulate(PLAN, '--revision=previous');
+    expect(stdout + stderr).toContain('1 runs, 0 failed');
+    expect(status).toBe(0);
+  });
+
   it('fails on a violation that only the newer revision has, and prints its story', () => {
     const flags = ['--compare=HEAD', '--max-failures=1', '--shrink'];
     const { status, stdout } = simulate(PLAN, MUTATION, ...flags);

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -25,6 +25,11 @@ export async function revisionRunner(
   const simulation = join(directory, 'test/simulation');
   // COMPAT(0.14.0): its adapters have no email, so it runs with those of the working tree.
   const own = existsSync(join(simulation, 'replica/mail.ts')) ? ADAPTERS : [];
+  // COMPAT(0.14.0): its port of memberlist, whose in-memory network the simulation imports, is in another directory.
+  if (!existsSync(join(directory, 'src/go'))) {
+    mkdirSync(join(directory, 'src/go'));
+    symlinkSync('../cluster/gossip', join(directory, 'src/go/memberlist'));
+  }
   cpSync(SIMULATION, simulation, {
     recursive: true,
     filter: (path) => !own.includes(relative(SIMULATION, path)),
