@@ -35,7 +35,7 @@ jobs:
           # These groups take earlier releases from the history.
           fetch-depth: ${{ !contains(fromJSON('["compatibility", "simulation", "extended", "upgrade"]'), matrix.group) && 1 || 0 }}
       - uses: mamba-org/setup-micromamba@v3
-        if: contains(fromJSON('["checks", "extended", "external"]'), matrix.group)
+        if: contains(fromJSON('["checks", "extended"]'), matrix.group)
         with:
           init-shell: none
       # The build reads the revision from Git, and the checkout belongs to another user.
