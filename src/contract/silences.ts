@@ -89,7 +89,7 @@ export const saveSilenceRequest = z.object({
   ),
   machine: described(
     machineScope,
-    'If the matchers select a whole node or instance, `exact` adds `related` silences for its name in the other label, and `any-domain` also for that name in any domain. Any value replaces the previous `related` silences.',
+    'If the matchers select a whole node or instance, `exact` adds `related` silences for its name in the other label, including the domain that its firing alerts have in `instance`. `any-domain` includes every domain. Any value replaces the previous `related` silences.',
   ),
   startsAt: described(
     z.optional(timestamp()),

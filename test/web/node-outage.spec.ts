@@ -113,17 +113,25 @@ describe('the silence form', () => {
     expect(await silenced()).toEqual(OF_NODE);
   });
 
-  it('covers the addresses of a node whose alerts fire only later', async () => {
-    await world.post([alertOf('A', { node: 'fu-1' })]);
+  it.each<[string, Labels, readonly string[]]>([
+    ['in no domain by default', {}, ['A', 'B']],
+    ['in the domain of its alert', { instance: 'fu-1.example.org:10250' }, ['A', 'B', 'C']],
+    ['in any domain on request', {}, ['A', 'B', 'C', 'E']],
+  ])("covers a node's later alerts %s", async (title, labels, expected) => {
+    await world.post([alertOf('A', { node: 'fu-1', ...labels })]);
     const page = await openForm('node="fu-1"');
+    await page.getByText('Also silences instance fu-1 on every port.').waitFor();
+    if ('instance' in labels) await page.getByText('instance fu-1.example.org on every').waitFor();
+    if (title.endsWith('on request')) await page.getByLabel('in any domain').check();
     await page.getByRole('button', { name: 'Silence 1 alert for 2h' }).click();
     await page.locator('.facts').waitFor();
     await world.post([
       alertOf('B', { instance: 'fu-1:9100' }),
       alertOf('C', { instance: 'fu-1.example.org:9100' }),
       alertOf('D', { instance: 'fu-10:9100' }),
+      alertOf('E', { instance: 'fu-1.us.example.org:9100' }),
     ]);
-    expect(await silenced()).toEqual(['A', 'B', 'C']);
+    expect(await silenced()).toEqual(expected);
   });
 
   it('covers the whole machine of an instance, and other domains, only on request', async () => {
@@ -161,8 +169,10 @@ describe('the silence form', () => {
       alertOf('Eu', { instance: 'db.eu.org' }),
       alertOf('Us', { instance: 'db.us.org' }),
     ];
-    await world.post([eu, us]);
+    await world.post([eu]);
     const page = await openForm('node="db"');
+    await page.getByLabel('in any domain').check();
+    await world.post([us]);
     await page.getByText('db has alerts in several domains').waitFor();
     await page.route('**/v1/silences', async (route) => {
       await world.post([{ ...eu, endsAt: new Date().toISOString() }]);

@@ -1,6 +1,6 @@
-// What the firing alerts say about a machine. It can narrow a silence or warn the user, but never mutes anything.
+// What the firing alerts say about a machine. Only `ownName` widens a silence; the rest narrows it or warns the user.
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
-import { createMatcher, matchesAll } from '../../labels/matchers/matcher.ts';
+import { createMatcher, type Matcher, matchesAll } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import {
   CLUSTER_LABEL,
@@ -21,15 +21,15 @@ export interface MachineAlerts<Labels> {
   readonly isAmbiguous: boolean;
   /** Its name with a domain, as one of them has it. */
   readonly fullName: string | undefined;
+  /** Its name with a domain, if the alerts that the user's matchers select have exactly one in `instance`. */
+  readonly ownName: string | undefined;
 }
 
 export function* machineAlerts<Labels extends Pairs>(
   machine: Machine,
   firing: readonly Labels[],
 ): Steps<MachineAlerts<Labels>> {
-  const context = machine.context.map((each) =>
-    createMatcher(each.operator, each.name, each.value),
-  );
+  const context = machine.context.map(compile);
   // Other teams' alerts of the machine still notify, so the matchers of a grant must not hide them.
   const cluster = context.filter((each) => each.name === CLUSTER_LABEL);
   const inCluster: Labels[] = [];
@@ -47,7 +47,27 @@ export function* machineAlerts<Labels extends Pairs>(
     if (longer.length > 0 || [name, shortNameOf(name), alias].some((each) => names.includes(each)))
       alerts.push(labels);
   });
-  return { alerts, isAmbiguous: qualified.size > 1, fullName: [...qualified][0] };
+  const ownName = yield* ownNameOf(machine, alerts);
+  return { alerts, isAmbiguous: qualified.size > 1, fullName: [...qualified][0], ownName };
+}
+
+/** An alert that has the full name alone proves nothing, because it may belong to a machine in another domain. */
+function* ownNameOf(
+  { name, matcher, context }: Machine,
+  alerts: readonly Pairs[],
+): Steps<string | undefined> {
+  const own = [matcher, ...context].map(compile);
+  const names = new Set<string>();
+  yield* forEachInSteps(alerts, (labels) => {
+    const host = hostOf(labels.get('instance'));
+    if (host !== name && shortNameOf(host) === name && matchesAll(own, labels)) names.add(host);
+  });
+  const [only, ...others] = names;
+  return only !== undefined && others.length === 0 && isMachineName(only) ? only : undefined;
+}
+
+function compile({ operator, name, value }: Machine['matcher']): Matcher {
+  return createMatcher(operator, name, value);
 }
 
 /** The address of a node, or the node of an address, if a kubelet or node exporter has both. Otherwise `name`. */

@@ -133,6 +133,15 @@ describe("a machine's alerts", () => {
     expect(includesLast(silenced, firing)).toBe(false);
   });
 
+  it.each<[Labels[], string | undefined]>([
+    [[kubelet('a', 'a.eu.org:10250'), { instance: 'a.us.org:9100' }], 'a.eu.org'],
+    [[{ node: 'a' }, { instance: 'a.us.org:9100' }], undefined],
+    [[kubelet('a', 'a.eu.org:10250'), kubelet('a', 'a.us.org:10250')], undefined],
+    [[kubelet('a', 'proxy.eu.org:443')], undefined],
+  ])('%j give its node the full name %s', (firing, ownName) => {
+    expect(search({ node: 'a' }, firing).ownName).toBe(ownName);
+  });
+
   it('do not make its name ambiguous with a domain that the silence cannot match', () => {
     const firing = [{ instance: 'a.eu.org', team: 'db' }, { instance: 'a.us.org' }];
     expect(search({ node: 'a', team: 'db' }, firing).isAmbiguous).toBe(false);

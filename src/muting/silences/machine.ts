@@ -41,16 +41,22 @@ export function machineOf(
   return isMachineName(name) ? { name, matcher, context } : undefined;
 }
 
-/** The further silences of a machine. `anyDomain` extends a name that has no domain to all that start with it and a dot. */
+/**
+ * The further silences of a machine. A name that has no domain also stands for `ownName` or, with `anyDomain`, for all that
+ * start with it and a dot.
+ */
 export function addressesOf(
   { name, matcher, context }: Machine,
   anyDomain: boolean,
+  ownName = name,
 ): readonly MachineAddress[] {
   const addressOf = (kind: MachineAddress['kind'], own: readonly MatcherRecord[]) => {
     const matchers = [...context, ...own];
-    return { kind, name, matchers, added: [...matchers, { ...matcher, operator: '!=' as const }] };
+    const added = [...matchers, { ...matcher, operator: '!=' as const }];
+    return { kind, name: kind === 'node' ? name : ownName, matchers, added };
   };
-  const host = quoteMeta(name) + (anyDomain && lacksDomain(name) ? ANY_DOMAIN : '');
+  const ownDomain = ownName === name ? '' : `(${quoteMeta(ownName.slice(name.length))})?`;
+  const host = quoteMeta(name) + (anyDomain && lacksDomain(name) ? ANY_DOMAIN : ownDomain);
   // Without brackets, a port would be one more group of another IPv6 address.
   const address = name.includes(':') ? `${host}|\\[${host}\\]${ANY_PORT}` : host + ANY_PORT;
   const shortName = shortNameOf(name);

@@ -37,9 +37,13 @@ export function MachineFields({
         </label>
       )}
       {isWhole &&
-        addresses.map(({ kind }) => (
-          <p key={kind}>{t(kind === 'node' ? 'machine.node' : 'machine.ports', { name })}</p>
-        ))}
+        addresses.map(({ kind, name: ownName }) =>
+          [...new Set([name, ownName])].map((each) => (
+            <p key={each}>
+              {t(kind === 'node' ? 'machine.node' : 'machine.ports', { name: each })}
+            </p>
+          )),
+        )}
       {isWhole && hasDomains && (
         <label>
           <input

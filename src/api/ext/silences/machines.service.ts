@@ -35,8 +35,9 @@ export class MachinesService {
     if (machine === undefined) return undefined;
     compileMatchers('matchers', matchers);
     const found = await this.slices.run(machineAlerts(machine, this.lookup.firing()));
-    const addresses = addressesOf(machine, scope === 'any-domain' && !found.isAmbiguous).filter(
-      (each) => caller.maySilence(compileMatchers('matchers', each.matchers)),
+    const anyDomain = scope === 'any-domain' && !found.isAmbiguous;
+    const addresses = addressesOf(machine, anyDomain, found.ownName).filter((each) =>
+      caller.maySilence(compileMatchers('matchers', each.matchers)),
     );
     return { ...found, name: machine.name, addresses };
   }
