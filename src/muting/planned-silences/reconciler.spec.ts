@@ -212,6 +212,15 @@ describe('a silence without an end', () => {
     },
   );
 
+  it('is still extended after an export from an earlier hour is imported', async () => {
+    write(OPEN, '2026-03-01T10:20:00Z');
+    const [exported = aRecord()] = silences.records();
+    write(OPEN, '2026-03-01T11:00:00Z');
+    await silences.set(exported, at('2026-03-01T11:30:00Z'));
+    write(OPEN, '2026-03-01T12:00:00Z');
+    expect(seen('2026-03-01T12:00:00Z')).toEqual([['03-01T10:00', '03-02T13:00', 'active']]);
+  });
+
   it('is extended again if it is added back hours after a user expired it', async () => {
     write(OPEN, '2026-03-01T10:20:00Z');
     const [record = aRecord()] = silences.records();

@@ -10,7 +10,7 @@ import { sameMatcherSets } from '../silences/silence.ts';
 import { type SilenceListener, Silences } from '../silences/silences.ts';
 import { AHEAD_MS, type Occurrence, occurrenceSearch, type RecurrenceOf } from './occurrences.ts';
 import { NamedSilences } from './named-silences.ts';
-import { floorHour, hasUserEnd, rollingEndMs } from './open-ended.ts';
+import { floorHour, hasUserEnd, markRollingEnd, rollingEndMs } from './open-ended.ts';
 import { isDerivedUuid, plannedId, plannedRecord } from './planned-record.ts';
 import { reinstated, retracted } from './retraction.ts';
 import { extendUntilResolved } from './until-resolved.ts';
@@ -278,11 +278,9 @@ export class PlannedSilenceReconciler {
     // `hasUserEnd` needs a version within this hour.
     const versionMs = Math.max(hourMs, isReadded ? nsToMs(existing.record.updatedAtNs) + 1 : 0);
     const occurrence = { startsAtMs, endsAtMs: plan.endsAtMs ?? rollingEndMs(startsAtMs, nowMs) };
-    this.silences.make(
-      plannedRecord(silence, occurrence, { id, versionMs }, this.#retentionMs),
-      nowMs,
-      this.#listener,
-    );
+    const record = plannedRecord(silence, occurrence, { id, versionMs }, this.#retentionMs);
+    const isRolling = plan.endsAtMs === undefined;
+    this.silences.make(isRolling ? markRollingEnd(record) : record, nowMs, this.#listener);
     return id;
   }
 
