@@ -133,7 +133,7 @@ export const silenceViewSchema = model('SilenceView', 'A silence.', () => ({
   ),
   related: optional(
     array(z.object({ id: string(), matcherSets: array(array(matcherViewSchema)) })),
-    'The silences that are edited and expired with this one, for other names of a machine. Only in lists.',
+    'The silences that are edited and expired with this one, for other names of a machine. Omitted in the response to a change.',
   ),
 }));
 export type SilenceView = Infer<typeof silenceViewSchema>;

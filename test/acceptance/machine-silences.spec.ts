@@ -211,6 +211,8 @@ it("keeps a machine's silences within the grant, and saves none if they exceed a
     const { page } = JSON.parse(listed.text) as SilencesResponse;
     expect(page).toMatchObject([{ outOfScope: true }]);
     const ids = page.map(({ id }) => id);
+    const detail = await partial('GET', `/api/ext/v1/silences/${ids[0]}`);
+    expect(JSON.parse(detail.text)).toMatchObject({ outOfScope: true });
     expect((await partial('POST', '/api/ext/v1/silences/expire', { ids })).status).toBe(403);
   } finally {
     await limited.stop();

@@ -52,14 +52,20 @@ export function* silencesResponse(
   const membersOf = (record: SilenceRecord): readonly SilenceRecord[] =>
     collapsesRelated ? [record, ...relatedOf(record)] : [record];
   const matches = yield* matchCounts(page, membersOf, silences, alerts, nowMs);
-  const views = page.map((each): SilenceView => {
-    const view = silenceView(each, matches.get(each.record.id));
-    const related = relatedOf(each.record)
-      .map((record) => silenceView({ ...each, record }))
-      .map(({ id, matcherSets }) => ({ id, matcherSets }));
-    return related.length === 0 ? view : { ...view, related };
-  });
+  const views = page.map((each) => viewWithRelated(each, relatedOf, matches.get(each.record.id)));
   return { counts, offset, page: views };
+}
+
+export function viewWithRelated(
+  silence: StoredSilence,
+  relatedOf: RelatedOf,
+  alerts?: number,
+): SilenceView {
+  const view = silenceView(silence, alerts);
+  const related = relatedOf(silence.record)
+    .map((record) => silenceView({ ...silence, record }))
+    .map(({ id, matcherSets }) => ({ id, matcherSets }));
+  return related.length === 0 ? view : { ...view, related };
 }
 
 /** Keeps one of each group of related silences: the one that the user wrote, even if only another passes the filter. */

@@ -37,7 +37,7 @@ import {
   singleParam,
   textParam,
 } from '../common/query-params.ts';
-import { scopeAdvice } from './scope-advice.ts';
+import { markScope, scopeAdvice } from './scope-advice.ts';
 import { SilenceSaver } from './silence-saver.ts';
 import { SilencesService } from './silences.service.ts';
 
@@ -90,11 +90,7 @@ export class SilencesController {
       offset,
     });
     const page = await this.slices.run(
-      mapInSteps(response.page, (each) => {
-        // Related silences change together, so all must be in scope.
-        const sets = [each, ...(each.related ?? [])].flatMap(({ matcherSets }) => matcherSets);
-        return caller.markSilence(each, sets);
-      }),
+      mapInSteps(response.page, (each) => markScope(each, caller)),
     );
     return this.slices.run(withETag({ ...response, page }, ifNoneMatch, reply));
   }
@@ -125,8 +121,7 @@ export class SilencesController {
     errors: { 404: 'The silence does not exist.' },
   })
   async get(@Param('id') id: string, @CurrentCaller() caller: Caller): Promise<SilenceDetail> {
-    const silence = await this.service.get(id);
-    return caller.markSilence(silence, silence.matcherSets);
+    return markScope(await this.service.get(id), caller);
   }
 
   @Post('preview')

@@ -30,7 +30,6 @@ import { type AlertListParams, alertListQuery } from '../alerts/alert-list-query
 import { AlertsService } from '../alerts/alerts.service.ts';
 import { rejectIfExceeded } from '../common/errors.ts';
 import { validate } from '../common/schema.pipe.ts';
-import { silenceView } from '../common/views.ts';
 import { HistoryService } from '../../../explain/history/history.service.ts';
 import {
   compileMatchers,
@@ -38,7 +37,7 @@ import {
   MachinesService,
   matcherSetsOf,
 } from './machines.service.ts';
-import { type SilencesQuery, silencesResponse } from './silence-views.ts';
+import { type SilencesQuery, silencesResponse, viewWithRelated } from './silence-views.ts';
 
 type ExpireResult = ExpireResponse['silences'][number];
 
@@ -71,7 +70,7 @@ export class SilencesService {
     const silence = this.silences.get(id, this.clock.now());
     if (silence === undefined) throw ApiError.withCode(404, 'silence not found');
     const audit = await this.history.auditEntries({ target: id }, MAX_AUDIT_ENTRIES);
-    return { ...silenceView(silence), audit };
+    return { ...viewWithRelated(silence, relatedIn(this.silences.records())), audit };
   }
 
   /** @throws ApiError 400 */
