@@ -117,7 +117,7 @@ function formatState(delivery: ReceiverDelivery): string {
     case 'muted':
       return `not notified: ${muted === undefined ? 'muted' : formatMute(muted)}`;
     case 'not sent':
-      return `not notified${reason}`;
+      return `${delivery.betweenFlushes ? 'notified before the flap' : 'not notified'}${reason}`;
     case 'no integrations':
       return 'not notified: the receiver has no integrations';
   }
