@@ -52,8 +52,11 @@ export const onCallReport = defineCommand({
     });
     const path = `/api/ext/v1/on-call-report?${query.toString()}`;
     const report = await withClient(flags, context, async (client) =>
-      expectObject<OnCallReport>(await client.request('GET', path), 'totals'),
+      expectObject<OnCallReport>(await client.request('GET', path), 'rows'),
     );
+    // COMPAT(0.14.0): it ignores `month`, and reports neither totals nor unknown hours.
+    if (!Object.hasOwn(report, 'totals'))
+      throw new Error('the server is too old for this command: upgrade it, or use its own tocsin');
     const { io } = context;
     const toCsv = (): string => reportCsv(report, timeZone);
     io.err(`From ${localTime(report.from)} to ${localTime(report.to)}.\n`);
