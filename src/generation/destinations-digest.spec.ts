@@ -37,24 +37,17 @@ const oauth2 = (settings: Settings): Edits => ({
 });
 
 describe('destinationsDigest', () => {
+  it('ignores the host name in smtp_hello', () => {
+    expect(digestOf({ global: { smtp_hello: 'host-1' } })).toBe(digestOf({}));
+  });
+
   it.each<[string, Edits]>([
-    ['the SMTP host name', { global: { smtp_hello: 'host-1' } }],
     ['the sender', { email: { from: 'alerts@host-1', headers: { from: 'Host 1 <a@host-1>' } } }],
     ['the relay', { global: { smtp_smarthost: 'relay.zone-1:587', smtp_require_tls: false } }],
     ['the SMTP login', { email: { auth_username: 'host-1', auth_password: 'secret', ...TLS } }],
     ['the global proxy and TLS settings', { global: { http_config: { ...PROXY, ...TLS } } }],
     ["a webhook's proxy and TLS settings", { webhook: { http_config: { ...PROXY, ...TLS } } }],
     ["Slack's proxy and TLS settings", { slack: { http_config: { ...PROXY, ...TLS } } }],
-  ])('ignores %s', (_, edits) => {
-    expect(digestOf(edits)).toBe(digestOf({}));
-  });
-
-  it('ignores the proxy and TLS settings of OAuth 2, but not its client', () => {
-    expect(digestOf(oauth2({ ...PROXY, ...TLS }))).toBe(digestOf(oauth2({})));
-    expect(digestOf(oauth2({ client_id: 'b' }))).not.toBe(digestOf(oauth2({})));
-  });
-
-  it.each<[string, Edits]>([
     ['the recipient', { email: { to: 'west@example.org' } }],
     ['a Cc header', { email: { headers: { cc: 'west@example.org' } } }],
     ["an email's text, by which a gateway may route it", { email: { text: 'team: west' } }],
@@ -65,5 +58,9 @@ describe('destinationsDigest', () => {
     ['an inherited URL', { global: { slack_api_url: 'https://slack/west' } }],
   ])('depends on %s', (_, edits) => {
     expect(digestOf(edits)).not.toBe(digestOf({}));
+  });
+
+  it.each([PROXY, TLS, { client_id: 'b' }])('depends on the OAuth 2 settings %j', (settings) => {
+    expect(digestOf(oauth2(settings))).not.toBe(digestOf(oauth2({})));
   });
 });

@@ -248,9 +248,15 @@ describe('two sites', () => {
   });
 });
 
-it('replicas that differ only in how they connect are one site', async () => {
+it.each([
+  ['smtp_hello are one site', 'smtp_hello: ZONE', ['Outage']],
+  ['their proxy are two sites', "http_config: { proxy_url: 'http://ZONE' }", ['Disk', 'Outage']],
+])('replicas that differ only in %s', async (_, global, expected) => {
+  const email =
+    "email_configs: [{ to: a@example.org, from: b@example.org, smarthost: 'relay:25' }]";
+  const main = mainFile("url: 'http://pager/team'").replace('name: manager', `$&, ${email}`);
   const filesOf = (zone: string): Files => ({
-    main: mainFile(`url: 'http://pager/team', http_config: { proxy_url: 'http://${zone}:3128' }`),
+    main: `global: { ${global.replace('ZONE', zone)} }${main}`,
     extensions: '',
   });
   const a = await start('a', 'team', { files: filesOf('zone-a') });
@@ -259,7 +265,7 @@ it('replicas that differ only in how they connect are one site', async () => {
   fire(a, ['Outage']);
   fire(b, ['Disk']);
   await cluster.advance(MINUTE);
-  expect(notified).toEqual(['team: Outage firing']);
+  expect(notified.toSorted()).toEqual(expected.map((name) => `team: ${name} firing`));
 });
 
 describe('an edited receiver', () => {
