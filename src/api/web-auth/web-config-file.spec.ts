@@ -167,6 +167,15 @@ describe('the users', () => {
     },
   );
 
+  it.each([withUsers({ alice: 'plaintext' }), withUsers({ alice: ALICE }, { nonsense: 1 })])(
+    'are not added to a server without passwords by the invalid file %s',
+    async (text) => {
+      await edit(file, 'basic_auth_users: {}');
+      expect(await edit(file, text)).toEqual({});
+      expect(file.error).toBeDefined();
+    },
+  );
+
   it.each(['basic_auth_users: {}', '# basic_auth_users:'])('are removed by %j', async (text) => {
     await edit(file, '');
     expect(await edit(file, text)).toEqual({});

@@ -95,9 +95,10 @@ export function loadWebConfig({
  * The users that apply while the file is invalid, so that a mistake elsewhere does not keep a removed user or password. A user
  * with an invalid hash or the wrong indentation keeps the previous password, because a typo must not lock out a sender of alerts.
  *
- * Returns `previous` if no user is readable, because an empty map disables authentication.
+ * An invalid file neither enables authentication, which could lock out every sender, nor disables it, as an empty map would.
  */
 export function usersOfInvalidFile(raw: string, previous: WebConfig['users']): WebConfig['users'] {
+  if (previous.size === 0) return previous;
   const { tree, problems } = readYaml(raw);
   const listed = problems.length === 0 && isTreeMap(tree) ? tree['basic_auth_users'] : undefined;
   const entries = Object.entries(isTreeMap(listed) ? listed : {}).map(([name, node]) => {
