@@ -34,12 +34,11 @@ export function* buildTeams(
       teams: { origin: locators.main.origin, shared: shared.config },
     };
     const loaded = yield* loadExtensions(merged, locators, options);
-    const files = new Set(teams.map(({ source }) => source.file));
     const owners = yield* ownersOf(teams);
     const problems = [
       ...(yield* findForeignReferences(teams, owners)),
       ...(yield* findForeignMembers(loaded.config, owners, options.nowMs)),
-      ...(check?.(loaded) ?? []).filter(({ file }) => files.has(file)),
+      ...(check?.(loaded) ?? []),
     ];
     return problems.length === 0 ? loaded : new ConfigError(problems);
   } catch (error) {

@@ -47,6 +47,19 @@ describe.each([
   });
 });
 
+it('rejects only the team of a person whose field names a missing certificate', () => {
+  const extensions = `${EXTENSIONS.trimEnd().slice(0, -1)},
+  { name: tls, webhook_configs: [{ url: 'https://push/', http_config: { tls_config: { ca_file: '\${person.ca}' } } }] }]`;
+  const db = TEAMS.db
+    .replace('by: push', 'by: tls')
+    .replace(/url: 'http:..push.*'/, 'ca: none.pem');
+  const started = load({ ...TEAMS, db }, { extensions });
+  expect(versionsOf(started)).toEqual({ api: TEAMS.api, web: TEAMS.web });
+  expect(errorsOf(started)).toEqual([expect.stringContaining('none.pem')]);
+  const reloaded = load({ ...TEAMS, db }, { extensions, running: load(TEAMS, { extensions }) });
+  expect(versionsOf(reloaded)).toEqual(TEAMS);
+});
+
 describe('a name in two teams', () => {
   const db = teamFile('db', 'alice');
 

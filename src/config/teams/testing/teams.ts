@@ -1,6 +1,7 @@
 import { finish } from '../../../base/time-slices.ts';
 import { loadConfig, type LoadedConfig } from '../../load.ts';
-import { formatProblem } from '../../problem.ts';
+import { type ConfigProblem, formatProblem } from '../../problem.ts';
+import { certificateWarnings } from '../../warnings/certificates.ts';
 import { type LoadedTeams, loadTeams } from '../load-teams.ts';
 import type { SavedVersions } from '../saved-versions.ts';
 
@@ -58,7 +59,12 @@ export function load(
     text,
   }));
   const text = { directory, files, unreadable: [], skipped: [] };
-  return finish(loadTeams({ loaded, options, settings, saved }, text, running?.teams.versions));
+  const check = (each: LoadedConfig): readonly ConfigProblem[] =>
+    certificateWarnings(each, (path) => {
+      throw new Error(`no such file: ${path}`);
+    });
+  const shared = { loaded, options, settings, saved, check };
+  return finish(loadTeams(shared, text, running?.teams.versions));
 }
 
 export function errorsOf({ teams }: Loaded): readonly string[] {
