@@ -11,6 +11,7 @@ const YAML_FILE = /\.ya?ml$/i;
 const MISNAMED_FILE = /\.ya?ml\W/i;
 /** The copies that editors, `patch` and package managers leave next to a file. */
 const BACKUP_FILE = /[~#]$|\.(?:bak|backup|old|orig|rej|save|swp|tmp|dpkg-\w+|rpm\w+)$/i;
+const DOCUMENTATION_FILE = /^readme|\.(?:md|rst|adoc)$/i;
 const TEST_FILE = /\.test\.ya?ml$/i;
 /** How many levels of subdirectories are searched for skipped files. */
 const MAX_DEPTH = 3;
@@ -31,7 +32,11 @@ export interface DirectoryOptions {
   /** A longer file is `unreadable`, and does not count towards `maxLength`. Defaults to that. */
   readonly maxFileLength?: number;
   readonly read?: (path: string) => Promise<Uint8Array>;
+  /** Recognizes configuration by its text, in a file whose name does not, such as `db.txt`. Without it, such files are not read. */
+  readonly content?: RegExp;
 }
+
+type EntryOptions = Required<Pick<DirectoryOptions, 'maxFileLength' | 'read'>>;
 
 /** An entry that is not read, although it looks like configuration. */
 export interface SkippedEntry {
@@ -93,7 +98,7 @@ async function listFiles(directory: string): Promise<Listing> {
 async function readFiles(
   directory: string,
   listing: Listing,
-  { maxLength, maxFileLength = maxLength, read = readBytes }: DirectoryOptions,
+  { maxLength, maxFileLength = maxLength, read = readBytes, content }: DirectoryOptions,
 ): Promise<YamlDirectory> {
   const entries = listing.filter(isYaml);
   // An empty directory is usually a volume that is not mounted, or a failed checkout.
@@ -115,13 +120,14 @@ async function readFiles(
     if (length > maxLength)
       throw invalid(directory, `expected at most ${maxLength} characters in all files together`);
   }
-  return { files, unreadable, skipped: await skippedEntries(directory, listing) };
+  const skipped = await skippedEntries(directory, listing, content, { maxFileLength, read });
+  return { files, unreadable, skipped };
 }
 
 async function readEntry(
   entry: Dirent,
   file: string,
-  { maxFileLength, read }: Required<Omit<DirectoryOptions, 'maxLength'>>,
+  { maxFileLength, read }: EntryOptions,
 ): Promise<string> {
   if (!entry.isFile() && !entry.isSymbolicLink())
     throw new CodedError('config-unreadable', `${file} is not a regular file`);
@@ -133,15 +139,31 @@ async function readEntry(
   throw new CodedError('config-unreadable', message);
 }
 
-async function skippedEntries(directory: string, listing: Listing): Promise<SkippedEntry[]> {
+async function skippedEntries(
+  directory: string,
+  listing: Listing,
+  content: RegExp | undefined,
+  options: EntryOptions,
+): Promise<SkippedEntry[]> {
   const skipped: SkippedEntry[] = [];
   for (const entry of listing.filter((each) => !isYaml(each))) {
     const file = join(directory, entry.name);
     if (await containsYaml(entry, MAX_DEPTH)) skipped.push({ file, kind: 'subdirectory' });
-    else if (MISNAMED_FILE.test(entry.name) && !BACKUP_FILE.test(entry.name))
-      skipped.push({ file, kind: 'suffix' });
+    else if (await isMisnamed(entry, content, options)) skipped.push({ file, kind: 'suffix' });
   }
   return skipped;
+}
+
+async function isMisnamed(
+  entry: Dirent,
+  content: RegExp | undefined,
+  options: EntryOptions,
+): Promise<boolean> {
+  const { name } = entry;
+  if (BACKUP_FILE.test(name)) return false;
+  if (MISNAMED_FILE.test(name)) return true;
+  if (content === undefined || DOCUMENTATION_FILE.test(name)) return false;
+  return content.test(await readEntry(entry, name, options).catch(() => ''));
 }
 
 /** False for a directory of secrets, templates or tests, and for one that cannot be listed, such as `lost+found`. */

@@ -6,6 +6,8 @@ import { combinedText } from '../extension-files/read.ts';
 
 /** In characters. It is the size of a Kubernetes ConfigMap, and keeps one file from using up the limit of the directory. */
 const MAX_TEAM_FILE_LENGTH = 1024 * 1024;
+/** The required key of a team file, in YAML or JSON. */
+const ROUTE_KEY = /^route:|"route":/m;
 
 /** The contents of `teams.directory`. */
 export interface TeamsText extends YamlDirectory {
@@ -16,7 +18,10 @@ export interface TeamsText extends YamlDirectory {
 export async function readTeams(directory: string): Promise<TeamsText> {
   const limits = { maxLength: MAX_DOCUMENT_LENGTH, maxFileLength: MAX_TEAM_FILE_LENGTH };
   try {
-    return { directory, ...(await readYamlDirectory(directory, limits)) };
+    return {
+      directory,
+      ...(await readYamlDirectory(directory, { ...limits, content: ROUTE_KEY })),
+    };
   } catch (error) {
     throw new CodedError('config-unreadable', `teams.directory: ${messageOf(error)}`, {
       cause: error,
