@@ -49,7 +49,7 @@ interface Member {
 export interface SitesOptions {
   readonly link: Pick<PeerLink, 'channel' | 'peers'>;
   readonly directory: Pick<MemberDirectory, 'current' | 'departed'>;
-  readonly configuredPeers: Pick<ConfiguredPeers, 'sharesNameWith'>;
+  readonly configuredPeers: Pick<ConfiguredPeers, 'wasAddedToOwnName'>;
   /** Called when the result of `isSameSite` may have become true. */
   readonly onSameSite?: () => void;
   readonly onOtherSite?: (peer: string) => void;
@@ -231,14 +231,14 @@ export class Sites {
 
   /**
    * A replica that joins before its predecessor leaves has only the name of its service in common with it. DNS can list
-   * it later than it joins.
+   * it later than it joins. An address that the name has always listed is a fixed server, which may be another site.
    */
   #siblingUntilMs(peer: string): number {
     const { directory, configuredPeers, clock } = this.#options;
     const untilMs = this.#members.get(peer)?.surgeUntilMs ?? -Infinity;
     if (untilMs <= clock.monotonic()) return -Infinity;
     const isSibling = directory.current.some(
-      ({ member }) => member.name === peer && configuredPeers.sharesNameWith(member.endpoint),
+      ({ member }) => member.name === peer && configuredPeers.wasAddedToOwnName(member.endpoint),
     );
     return isSibling ? untilMs : -Infinity;
   }

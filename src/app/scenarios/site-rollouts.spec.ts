@@ -108,6 +108,30 @@ describe('a replica with other destinations that joins while all members still r
   });
 });
 
+describe('a replica with other destinations whose address DNS listed before the other started', () => {
+  beforeEach(async () => {
+    network.options = { peers: [SERVICE] };
+    network.dns.set(SERVICE.host, ['10.0.0.1', '10.0.0.2']);
+    start('a', 'east');
+    await advance(2);
+  });
+
+  it('is another site, as when two data centers start one after the other', async () => {
+    start('b', 'west');
+    await advance(1);
+    expect(declined()).toEqual(['a declines b', 'b declines a']);
+  });
+
+  it('belongs to the site if the address was removed meanwhile, as when a pod reuses one', async () => {
+    network.dns.set(SERVICE.host, ['10.0.0.1']);
+    await advance(1);
+    network.dns.set(SERVICE.host, ['10.0.0.1', '10.0.0.2']);
+    start('b', 'west');
+    await advance(1);
+    expect(declined()).toEqual([]);
+  });
+});
+
 describe('a replica of 0.14.0', () => {
   it('is in the site of an upgraded one with the same files, without a rollout', async () => {
     start('old', undefined, 'team, host 1');
