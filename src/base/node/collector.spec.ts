@@ -62,6 +62,28 @@ it('does not grow the young generation during a restore, and restores the flags 
   expect(flags).toEqual({ wasPaused: true, hasSameFlags: true });
 });
 
+/** Calls a function 2,000 times during the pause and again after it, and prints whether it was optimized each time. */
+const PAUSE_PROGRAM = `
+import { pauseOptimizers } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
+const increment = (n) => n + 1;
+const warmUp = () => {
+  for (let i = 0; i < 2000; i++) increment(i);
+  return %ActiveTierIsMaglev(increment);
+};
+%NeverOptimizeFunction(warmUp);
+const resume = pauseOptimizers('');
+const during = warmUp();
+resume();
+console.log(JSON.stringify({ during, after: warmUp() }));
+`;
+
+it('optimizes a function that ran during startup as early as any other', () => {
+  const flags = ['--allow-natives-syntax', '--no-concurrent-recompilation'];
+  const args = [...flags, '--input-type=module', '--eval', PAUSE_PROGRAM];
+  const output = execFileSync(process.execPath, args, { encoding: 'utf8' });
+  expect(JSON.parse(output)).toEqual({ during: false, after: true });
+});
+
 /** Runs the file `program.cjs` of the working directory as a server does, and prints whether its code was cached. */
 const CACHED_PROGRAM = `
 import { resolve } from 'node:path';
