@@ -192,11 +192,11 @@ function evidenceOf(
     atMs: sentAtMs(entry),
     sender: NOTES.sender.read(entry),
     isUnconfirmed: entry.unconfirmed !== undefined,
-    ...NOTES.inheritance.read(entry),
     call,
     statusOf,
     pagedAtMs,
     isOmitted,
+    ...NOTES.inheritance.read(entry),
   };
   return [evidence];
 }

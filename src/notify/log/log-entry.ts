@@ -46,12 +46,12 @@ export function entryOf(record: LogRecord, nowMs: number, clocks?: LogClocks): L
   const unconfirmed = NOTES.unconfirmed.read(record);
   return {
     ...record,
-    ...(clockId !== undefined && { isSkewUnknown: measuredMs === undefined }),
-    ...(unconfirmed !== undefined && { unconfirmed }),
-    ...(notifiedNs !== undefined && { notifiedAtMs: Math.min(nsToMs(notifiedNs) + skewMs, nowMs) }),
     timestampMs: Math.min(nsToMs(timestampNs) + skewMs, nowMs),
     expiresAtMs: nsToMs(record.expiresAtNs),
     delivery: decodeDelivery(record, notifiedNs ?? timestampNs),
+    ...(clockId !== undefined && { isSkewUnknown: measuredMs === undefined }),
+    ...(unconfirmed !== undefined && { unconfirmed }),
+    ...(notifiedNs !== undefined && { notifiedAtMs: Math.min(nsToMs(notifiedNs) + skewMs, nowMs) }),
   };
 }
 
