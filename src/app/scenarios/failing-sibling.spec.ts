@@ -83,6 +83,37 @@ receivers: [{ name: team, slack_configs: [{ ${options} }, { send_resolved: true 
   expect(messages).toEqual([`A${firing}`, `A${firing}`, `B${firing}`]);
 });
 
+it.each(['restart', 'reload'] as const)(
+  'does not notify an omitted resolution again after a %s without clustering',
+  async (change) => {
+    const files = (groupWait: string) => ({
+      main: `
+route: { receiver: team, group_wait: ${groupWait} }
+receivers: [{ name: team, pagerduty_configs: [{ routing_key: k }], ${HOOK} }]`,
+      extensions: '',
+    });
+    let engine = await Engine.start(files('30s'), '2026-03-02T02:00:00Z', {
+      nameOf: ({ type }) => type,
+    });
+    engine.fire('A B C');
+    await engine.until('02:01');
+    engine.cut('pagerduty');
+    engine.resolve('A');
+    await engine.until('02:06');
+    engine.resolve('B');
+    await engine.until('02:16');
+    // A new timing replaces the group, which forgets its last flush as in a restart.
+    if (change === 'reload') await engine.reload(files('20s'));
+    else engine = await engine.restart(files('30s'));
+    await engine.until('02:30');
+    expect(engine.notified.filter((line) => line.includes('webhook'))).toEqual([
+      '02:00:30 webhook A B C',
+      '02:05:30 webhook -A B C',
+      '02:10:30 webhook -B C',
+    ]);
+  },
+);
+
 it('pages a fallback on time while its receiver fails', async () => {
   const main = `
 route: { receiver: team }
