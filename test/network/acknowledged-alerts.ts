@@ -28,13 +28,17 @@ export class AcknowledgedAlerts {
     }
   }
 
-  /** The number of alerts that some replica lacks, or does not show as acknowledged. */
+  /** The number of alerts that some replica lacks, or does not show as acknowledged. Prints each case. */
   async countLost(urls: readonly string[]): Promise<number> {
     const lost = new Set<string>();
     for (const url of urls) {
       const { text } = await httpRequest(`${url}/api/ext/v1/acknowledgements`);
-      for (const id of this.#ids)
-        if (!text.includes(id) || (await fingerprintOf(url, id)) === undefined) lost.add(id);
+      for (const id of this.#ids) {
+        const hasAlert = (await fingerprintOf(url, id)) !== undefined;
+        if (hasAlert && text.includes(id)) continue;
+        lost.add(id);
+        console.log(`Lost: ${url} lacks the ${hasAlert ? 'acknowledgement' : 'alert'} ${id}`);
+      }
     }
     return lost.size;
   }
