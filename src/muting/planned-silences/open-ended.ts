@@ -26,7 +26,7 @@ export function markRollingEnd(record: SilenceRecord): SilenceRecord {
   return { ...record, annotations: { ...record.annotations, [ROLLING_END_ANNOTATION]: end } };
 }
 
-/** Whether the end differs from the reconciler's. Older clients omit annotations, so the version can identify it too. */
+/** Whether the end differs from the reconciler's. A client can drop the annotation, so the version identifies it too. */
 export function hasUserEnd(record: SilenceRecord): boolean {
   const { startsAtNs, endsAtNs, updatedAtNs, annotations } = record;
   if (annotations[ROLLING_END_ANNOTATION] === toTimestamp(nsToMs(endsAtNs))) return false;
